@@ -10,7 +10,7 @@ const ownFolder = resolve(fileURLToPath(new URL('..', import.meta.url)))
 
 /** Returns the user's own cache folder, for an installation to which the user may not write. */
 const personalFolder = async (): Promise<string> => {
-  const { locateHome } = await import('./lab/store/home.ts')
+  const { locateHome } = await import('./progress/store/home.ts')
   return locateHome(process.env).cache
 }
 

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { QuorateError } from '../common/errors.ts'
+import type { QuorateError } from '../base/errors.ts'
 import type { Course } from '../course/course.ts'
 import { listGradedParts } from '../course/grading/parts.ts'
-import type { Adjustment } from '../grade/finding.ts'
-import { readAdjustments } from '../grade/gradebook/adjustments-file.ts'
-import { createStudentFinder, type Enrolled } from '../grade/gradebook/roster.ts'
-import type { Home } from '../lab/store/home.ts'
+import type { Adjustment } from '../grading/finding.ts'
+import { readAdjustments } from '../grading/gradebook/adjustments-file.ts'
+import { createStudentFinder, type Enrolled } from '../grading/gradebook/roster.ts'
+import type { Home } from '../progress/store/home.ts'
 import type { OpenClass } from './store.ts'
 
 /** Finds the file with the instructor's exceptions for the learners of a class, if it exists. */

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Course } from '../course/course.ts'
 import { copyCourse } from '../course/load/copy.ts'
-import type { Home } from '../lab/store/home.ts'
+import type { Home } from '../progress/store/home.ts'
 import { getRegisterFile } from './store.ts'
 
 const folderOf = (home: Home): string => join(home.folder, 'class', 'course')

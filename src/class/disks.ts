@@ -1,6 +1,6 @@
 // This module watches the disks of all machines that a class has seats on.
 
-import { environmentError, QuorateError } from '../common/errors.ts'
+import { environmentError, QuorateError } from '../base/errors.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { type Disk, fetchDisk } from './servers/disk.ts'
 import { computeMissingDisk } from './servers/placement.ts'

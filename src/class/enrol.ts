@@ -1,10 +1,10 @@
 // Seats are entered in the register before anything is built, so that an interrupted build knows what is left to do.
 
 import { randomBytes, randomInt } from 'node:crypto'
-import { environmentError, QuorateError } from '../common/errors.ts'
-import { toComparable } from '../grade/gradebook/names.ts'
-import type { Enrolled } from '../grade/gradebook/roster.ts'
-import { makeCertificate } from '../host-services/certificate.ts'
+import { environmentError, QuorateError } from '../base/errors.ts'
+import { toComparable } from '../grading/gradebook/names.ts'
+import type { Enrolled } from '../grading/gradebook/roster.ts'
+import { makeCertificate } from '../testbed/host-services/servers/certificate.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { ensureMeasuringPool } from './servers/disk.ts'
 import { type Capacity, countSeatsLeft, findFittingMemory, placeLearners } from './servers/placement.ts'

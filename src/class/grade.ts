@@ -1,20 +1,20 @@
 // The instructor's machine grades a copy of a learner's testbed. The desk has no influence, and the learner works on.
 
 import { copyFile } from 'node:fs/promises'
-import { deskPrefix } from '../common/desk.ts'
-import { environmentError, Interrupted, type QuorateError, toQuorateError } from '../common/errors.ts'
-import { loadSigningKey } from '../grade/submission/key.ts'
-import { findReturnPoint } from '../lab/snapshots/snapshot-names.ts'
-import type { Home } from '../lab/store/home.ts'
-import { writeLearner } from '../lab/store/learner.ts'
+import { deskPrefix } from '../base/desk.ts'
+import { environmentError, Interrupted, type QuorateError, toQuorateError } from '../base/errors.ts'
+import { loadSigningKey } from '../grading/submission/key.ts'
+import { findReturnPoint } from '../progress/snapshots/snapshot-names.ts'
+import type { Home } from '../progress/store/home.ts'
+import { writeLearner } from '../progress/store/learner.ts'
 import {
   createManifest,
   findWorkspaceSnapshots,
   readManifest,
   type SavedSnapshot,
   writeManifest
-} from '../lab/store/manifest.ts'
-import { courseWorkspace } from '../lab/store/workspace-id.ts'
+} from '../progress/store/manifest.ts'
+import { courseWorkspace } from '../progress/store/workspace-id.ts'
 import { fetchWork, withDesk } from './acts.ts'
 import { findManifest, locateOriginal, type Running, readRunning } from './copies/controllers.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'

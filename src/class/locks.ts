@@ -1,9 +1,9 @@
 // A grade can take hours, so it does not keep the lock of the class. These locks guard what a grade needs.
 
 import { join } from 'node:path'
-import { environmentError } from '../common/errors.ts'
-import type { Home } from '../lab/store/home.ts'
-import { acquireLockWhenFree, findHolder, type Lock, type Waiting } from '../lab/store/lock.ts'
+import { environmentError } from '../base/errors.ts'
+import type { Home } from '../progress/store/home.ts'
+import { acquireLockWhenFree, findHolder, type Lock, type Waiting } from '../progress/store/lock.ts'
 import type { ClassMember, Seat } from './store.ts'
 
 const lockFile = (home: Home, name: string): string => join(home.folder, `class-${name}.lock`)

@@ -1,8 +1,8 @@
 // This module names the things that a class has on its servers.
 
 import { hash } from 'node:crypto'
-import { projectName } from '../engine/lxd/names.ts'
-import { locateHome } from '../lab/store/home.ts'
+import { projectName } from '../engines/lxd/names.ts'
+import { locateHome } from '../progress/store/home.ts'
 
 /** This project has the desks, the gates and the program of a class. No learner has a right to the project. */
 export const nameClassProject = (classId: string): string => `quorate-class-${classId}`

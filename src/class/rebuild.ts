@@ -1,11 +1,11 @@
 // After the loss of a learner's controllers, the reference solutions redo the work that the fetched journal shows.
 
 import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../course/course.ts'
-import type { JournalEvent, JournalLine } from '../lab/store/journal-line.ts'
-import { courseWorkspace, makeWorkspaceId } from '../lab/store/workspace-id.ts'
-import { findLabToResume } from '../lab/study/resume.ts'
-import { findClosedParts, withTaughtLabsOpen } from '../lab/study/schedule.ts'
-import { hasPassed, hasPassedTask, isOnlySolved } from '../score/earned.ts'
+import type { JournalEvent, JournalLine } from '../progress/journal/journal-line.ts'
+import { hasPassed, hasPassedTask, isOnlySolved } from '../progress/score/earned.ts'
+import { courseWorkspace, makeWorkspaceId } from '../progress/store/workspace-id.ts'
+import { findLabToResume } from '../progress/study/resume.ts'
+import { findClosedParts, withTaughtLabsOpen } from '../progress/study/schedule.ts'
 
 export interface Rebuild {
   /** The learner continues in this lab of the course's workspace. */

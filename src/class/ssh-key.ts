@@ -1,4 +1,4 @@
-import { callError } from '../common/errors.ts'
+import { callError } from '../base/errors.ts'
 
 /**
  * Extracts the type and the data of a public ssh key, without its options and its comment.

@@ -1,7 +1,7 @@
 // This module works on a few seats at a time on each machine. The failure of one seat stops no other seat.
 
-import { Interrupted, type QuorateError, toQuorateError } from '../common/errors.ts'
-import type { Job } from '../common/job.ts'
+import { Interrupted, type QuorateError, toQuorateError } from '../base/errors.ts'
+import type { Job } from '../base/job.ts'
 import type { LockSeat } from './locks.ts'
 import { SeatOnSite } from './seats/seat.ts'
 import type { ServerPool } from './servers/server-pool.ts'

@@ -1,9 +1,9 @@
-import type { Job } from '../common/job.ts'
-import type { EngineKind } from '../engine/engines.ts'
+import type { Job } from '../base/job.ts'
+import type { EngineKind } from '../engines/engines.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
-import type { TestbedContext } from '../lab/machines/session.ts'
-import type { Home } from '../lab/store/home.ts'
-import type { Paint } from '../terminal/paint.ts'
+import type { Home } from '../progress/store/home.ts'
+import type { Paint } from '../render/terminal/paint.ts'
+import type { TestbedContext } from '../testbed/machines/session.ts'
 
 /** Every command gets the global options, the terminal and the ways to print through this context. */
 export interface CliContext {

@@ -1,4 +1,4 @@
-import { type EngineKind, engineKinds } from '../engine/engines.ts'
+import { type EngineKind, engineKinds } from '../engines/engines.ts'
 import { type Locale, locales } from '../i18n/messages.ts'
 import type { OptionDefinition } from './definition.ts'
 

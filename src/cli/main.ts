@@ -2,22 +2,21 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { CommanderError } from 'commander'
-import { readProxy } from '../common/downloads.ts'
-import { exitCodeOf, Interrupted, QuorateError, toQuorateError } from '../common/errors.ts'
+import { readProxy } from '../base/downloads.ts'
+import { exitCodeOf, Interrupted, QuorateError, toQuorateError } from '../base/errors.ts'
+import { preventDeadlockAtExit } from '../base/own-process/garbage.ts'
+import { getInvocation } from '../base/own-process/invocation.ts'
+import { getWindowSize } from '../base/own-process/window-size.ts'
+import { stripControl } from '../base/text/control.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
 import { resolveCourseFolder } from '../course/load/origin.ts'
 import { setCommandsInCourse, setEngine, setInvocation } from '../i18n/invocation.ts'
 import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
-import { type Home, locateHome } from '../lab/store/home.ts'
-import { preventDeadlockAtExit } from '../runtime/garbage.ts'
-import { getInvocation } from '../runtime/invocation.ts'
-import { getWindowSize } from '../runtime/window-size.ts'
-import { parseColorFgBg } from '../terminal/background.ts'
-import { showsLinks } from '../terminal/link.ts'
-import { createPaint, supportsUnicode } from '../terminal/paint.ts'
-import { stripControl } from '../text/control.ts'
-import { loadVmManager } from '../vm/route.ts'
+import { type Home, locateHome } from '../progress/store/home.ts'
+import { parseColorFgBg } from '../render/terminal/background.ts'
+import { showsLinks } from '../render/terminal/link.ts'
+import { createPaint, supportsUnicode } from '../render/terminal/paint.ts'
 import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { findLangOption, type GlobalOptions, splitArguments } from './global-options.ts'
@@ -25,13 +24,14 @@ import { commandNames } from './help-groups.ts'
 import { createOutput, type Output } from './output/output.ts'
 import { createProgress } from './output/progress.ts'
 import { buildProgram, translateCallError } from './program.ts'
+import { loadVmManager } from './vm/route.ts'
 
 /** Runs before every command. A home that cannot be upgraded now stays unchanged, and the command names the trouble. */
 const upgradeIfOld = async (home: Home, courseFolder: string): Promise<void> => {
   // Most commands do not need the schema of the manifest, and loading the schema would slow their start.
   const isOld = /^\{\s*"version": ?1,/.test(await readFile(home.manifest, 'utf8').catch(() => ''))
   if (!isOld) return
-  const { upgradeHome } = await import('../lab/workspace/upgrade-home.ts')
+  const { upgradeHome } = await import('../testbed/workspace/upgrade-home.ts')
   await upgradeHome(home, courseFolder).catch((error: unknown) => {
     if (!(error instanceof QuorateError)) throw error
   })
@@ -89,7 +89,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     execute: async (handler, parameters, options, files) => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }
       if (existsSync(locateHome(env).importing))
-        await (await import('../backup/import.ts')).finishImport(locateHome(env))
+        await (await import('../grading/backup/import.ts')).finishImport(locateHome(env))
       // `course use` has to work even if the last choice is damaged.
       const isChoosing = rest[0] === 'course' && rest[1] === 'use'
       const courseFolder = isChoosing ? builtInFolder : await findCourseFolder(options.course)
@@ -119,7 +119,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     // Commander ends the help and the version with this error.
     if (error instanceof CommanderError && error.exitCode === 0) return 0
     if (error instanceof Interrupted || signal.aborted) {
-      const { readUnfinishedAction } = await import('../lab/store/unfinished.ts')
+      const { readUnfinishedAction } = await import('../progress/store/unfinished.ts')
       const unfinished = await readUnfinishedAction(locateHome(env)).catch(() => undefined)
       output.remark(unfinished === undefined ? messages.cli.interruptedOnly : messages.cli.interrupted)
       return interruptedCode
@@ -220,7 +220,7 @@ const createContext = (surroundings: Surroundings): CliContext => {
       home,
       courseFolder,
       engine: options.engine,
-      connect: async (kind) => (await import('../engine/open.ts')).openEngine(kind, home)
+      connect: async (kind) => (await import('../engines/open.ts')).openEngine(kind, home)
     },
     print: output.print,
     remark: output.remark,

@@ -2,12 +2,12 @@
 
 import { existsSync, readlinkSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, sep } from 'node:path'
-import { callError } from '../common/errors.ts'
+import { callError } from '../base/errors.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
 import { listCourseFiles } from '../course/parts-of-folder.ts'
-import { readBounded } from '../grade/gradebook/intake.ts'
-import { getSparePath } from '../lab/store/files.ts'
-import type { Home } from '../lab/store/home.ts'
+import { readBounded } from '../grading/gradebook/intake.ts'
+import { getSparePath } from '../progress/store/files.ts'
+import type { Home } from '../progress/store/home.ts'
 import type { NamedFile } from './definition.ts'
 
 /** The system follows no longer chain of links. */

@@ -1,7 +1,7 @@
 // This module records the values that a learner was given, so that a later edit of a variable changes no grade.
 
 import * as z from 'zod'
-import { plainTextSchema } from '../text/plain-text.ts'
+import { plainTextSchema } from '../base/text/plain-text.ts'
 import type { CourseFile, VariableDefinition } from './schema/course.ts'
 import { isNumeric, type Values } from './variables.ts'
 

@@ -1,4 +1,4 @@
-import { listProbes, type ProbeId } from '../probe/registry.ts'
+import { listProbes, type ProbeId } from '../probes/registry.ts'
 import { listCheckFacts } from './course.ts'
 import type { ExperimentCheck, FactCheck } from './schema/check.ts'
 

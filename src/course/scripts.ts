@@ -1,7 +1,7 @@
 import { join } from 'node:path'
-import { callError } from '../common/errors.ts'
+import { callError } from '../base/errors.ts'
+import { stripEscapes } from '../base/text/control.ts'
 import type { Locale } from '../i18n/locales.ts'
-import { stripEscapes } from '../text/control.ts'
 import { type CourseLab, isOfQuestions } from './course.ts'
 import { listFolderNames } from './load/files.ts'
 

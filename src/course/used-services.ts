@@ -1,6 +1,6 @@
 // A check uses a service of the lab host if `uses` lists it, or if the check names its port, as in `{{storePort}}`.
 
-import { type HostService, hostServices } from '../common/topology.ts'
+import { type HostService, hostServices } from '../base/topology.ts'
 import { type CourseLab, isExperiment, listCheckFacts, listFactChecks, listNeededLabs } from './course.ts'
 import type { ExperimentCheck, ExperimentStep, FactCheck } from './schema/check.ts'
 import { findPlaceholders } from './variables.ts'

@@ -1,8 +1,8 @@
 import { createHmac, hash } from 'node:crypto'
-import { callError, internalError } from '../common/errors.ts'
-import { hostPorts, nodeNames, type Topology } from '../common/topology.ts'
+import { callError, internalError } from '../base/errors.ts'
+import { findNearest } from '../base/text/nearest.ts'
+import { hostPorts, nodeNames, type Topology } from '../base/topology.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
-import { findNearest } from '../text/nearest.ts'
 import type { CourseFile, VariableDefinition } from './schema/course.ts'
 import type { Expectation, Literal, Matcher, WrittenMatcher } from './schema/matcher.ts'
 

@@ -30,7 +30,7 @@ const widthPlugin = {
   setup: ({ onResolve, onLoad }) => {
     onResolve({ filter: /^string-width$/ }, () => ({ path: 'string-width', namespace: 'ours' }))
     onLoad({ filter: /./, namespace: 'ours' }, () => ({
-      contents: `export { measureWidth as default } from './src/terminal/cells.ts'`,
+      contents: `export { measureWidth as default } from './src/render/terminal/cells.ts'`,
       resolveDir: root
     }))
   }
@@ -167,7 +167,7 @@ export const bundlePage = (folder) =>
 export const bundleSite = (folder) =>
   esbuild.build({
     ...forBrowsers,
-    entryPoints: ['src/site/browser/en.ts', 'src/site/browser/zh-CN.ts'],
+    entryPoints: ['src/authoring/site/browser/en.ts', 'src/authoring/site/browser/zh-CN.ts'],
     outdir: folder,
     format: 'iife',
     charset: 'utf8'

@@ -176,12 +176,12 @@ const tasks = {
   'test:engines': onRequest('test/hosts.config.ts', '--exclude=test/hosts/**'),
   prepare: { needs: [anyPackagesStep, buildStep] },
   build: { needs: [packagesStep], argv: ['src/launch/build.js'] },
-  lint: { needs: [packagesStep], argv: ['src/dev/lint.ts'] },
+  lint: { needs: [packagesStep], argv: ['test/tools/lint.ts'] },
   format: { needs: [packagesStep], argv: [biome, 'check', '--write', '--linter-enabled=false'] },
   bench: { needs: [packagesStep, buildStep], argv: ['test/bench/bench.ts'] },
-  prove: { needs: [packagesStep, buildStep], argv: ['src/dev/prove/prove.ts'] },
-  mistakes: { needs: [packagesStep, buildStep], argv: ['src/dev/mistakes/mistakes.ts'] },
-  captures: { needs: [packagesStep, buildStep], argv: ['src/dev/captures.ts'] }
+  prove: { needs: [packagesStep, buildStep], argv: ['test/tools/prove/prove.ts'] },
+  mistakes: { needs: [packagesStep, buildStep], argv: ['test/tools/mistakes/mistakes.ts'] },
+  captures: { needs: [packagesStep, buildStep], argv: ['test/tools/captures.ts'] }
 }
 
 /** @returns {Promise<number>} exit code */

@@ -1,6 +1,6 @@
-import type { NodeName } from '../common/topology.ts'
+import type { NodeName } from '../base/topology.ts'
 import type { Challenge } from '../course/challenge/kinds.ts'
-import type { Places } from '../lab/store/places.ts'
+import type { Places } from '../progress/store/places.ts'
 import { clampIndex, type LabAction, type LabState, type LabToOpen, makeLabState, reduceLab } from './lab/lab-state.ts'
 
 /** The screens about the machines open over the course or a lab, and lead back there. */

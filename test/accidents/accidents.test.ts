@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { openTerminal } from '../../src/dev/terminal.ts'
 import { environment, on, program, quorate, testPrefix, withControllers } from '../dev/program.ts'
+import { openTerminal } from '../tools/terminal.ts'
 import { accidents } from './table.ts'
 
 const node = 'controller2'

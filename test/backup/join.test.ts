@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { joinJournals, listEntryLines, readEntries } from '../../src/backup/join.ts'
-import { listRuns } from '../../src/drill/judge/runs.ts'
-import { listExamLines, listHomeworkLines } from '../../src/lab/store/attempts.ts'
-import { parseJournal } from '../../src/lab/store/journal.ts'
+import { joinJournals, listEntryLines, readEntries } from '../../src/grading/backup/join.ts'
+import { listRuns } from '../../src/progress/drills/runs.ts'
+import { listExamLines, listHomeworkLines } from '../../src/progress/journal/attempts.ts'
+import { parseJournal } from '../../src/progress/journal/journal.ts'
 import { answer, examBegun, examEnded, extend, hint, solved, start } from './journals.ts'
 
 const join = (here: string, there: string) => joinJournals(readEntries(here), readEntries(there))

@@ -1,5 +1,5 @@
-import { hashPreviousLine } from '../../src/lab/store/journal.ts'
-import type { JournalEvent } from '../../src/lab/store/journal-line.ts'
+import { hashPreviousLine } from '../../src/progress/journal/journal.ts'
+import type { JournalEvent } from '../../src/progress/journal/journal-line.ts'
 
 /** A journal with further events, each at a minute of one day. */
 export const extend = (journal: string, ...events: readonly (readonly [number, JournalEvent])[]): string =>

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { planImport } from '../../src/backup/plan.ts'
-import { describeImport } from '../../src/backup/question.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
+import { planImport } from '../../src/grading/backup/plan.ts'
+import { describeImport } from '../../src/grading/backup/question.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { JournalEvent } from '../../src/lab/store/journal-line.ts'
+import type { JournalEvent } from '../../src/progress/journal/journal-line.ts'
 import { extend, start } from './journals.ts'
 
 const course = await loadCourse('test/fixtures/courses/edited')

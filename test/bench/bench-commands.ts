@@ -2,8 +2,8 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { rootFolder } from '../../src/common/root.ts'
-import { openTerminal } from '../../src/dev/terminal.ts'
+import { rootFolder } from '../../src/base/root.ts'
+import { openTerminal } from '../tools/terminal.ts'
 import { type Build, destroyTestbed, quorate, solveCourse, solveMemcached, thisBuild } from './builds.ts'
 import { handIn } from './class.ts'
 import { type BenchRow, timed } from './measure.ts'

@@ -1,10 +1,10 @@
 // Ten learners with controllers, whose time ends in the same second.
 
+import { quoteShellWord } from '../../src/base/text/shell-word.ts'
 import { locateExamHome, readClassAttempt } from '../../src/class/exam/attempt.ts'
 import { requireClass } from '../../src/class/store.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { readAllLines } from '../../src/lab/store/journal.ts'
-import { quoteShellWord } from '../../src/text/shell-word.ts'
+import { readAllLines } from '../../src/progress/journal/journal.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { examId, fullPoints, work, writeSmallCourse } from '../class/crash/crash.ts'
 import { allowSeats, listenOnLoopback, newInstructor, newToken } from '../class/instructor.ts'
 import { inMinutes } from '../course/with-grading.ts'

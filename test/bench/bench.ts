@@ -1,7 +1,7 @@
 // `npm run bench [-- WORD…]` measures the rows that have a budget, or only the rows that contain a word. It prints each row as soon as
 // the row is measured, and ends with exit code 1 if a row is over its budget. Each build gets controllers of its own, which are removed at the end.
 
-import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
+import { preventDeadlockAtExit } from '../../src/base/own-process/garbage.ts'
 import { classRows, endClass } from './bench-class.ts'
 import { commandRows, handInRow, wholeCourseRows } from './bench-commands.ts'
 import { examRows } from './bench-exam.ts'

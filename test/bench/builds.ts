@@ -3,8 +3,8 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { execa, execaNode } from 'execa'
-import { rootFolder } from '../../src/common/root.ts'
-import { makeToolEnvironment, programFile } from '../../src/dev/program.ts'
+import { rootFolder } from '../../src/base/root.ts'
+import { makeToolEnvironment, programFile } from '../tools/program.ts'
 
 /** The commit of the last release. */
 const lastRelease = process.env['BENCH_RELEASE'] ?? '5af5b29c'

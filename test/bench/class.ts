@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packSubmission } from '../../src/grade/submission/seal.ts'
+import { packSubmission } from '../../src/grading/submission/seal.ts'
 import { honest, newKey } from '../grade/handed-in.ts'
 
 /** Writes the submissions of so many students into a folder. */

@@ -1,8 +1,8 @@
 // The journal of a learner who has checked very often, as version 0.10.0 wrote it: with a line for each result.
 
-import type { Outcome } from '../../src/check/outcome.ts'
+import type { Outcome } from '../../src/checks/judge/outcome.ts'
 import { type Course, listFactChecks } from '../../src/course/course.ts'
-import type { JournalEvent } from '../../src/lab/store/journal.ts'
+import type { JournalEvent } from '../../src/progress/journal/journal.ts'
 
 const resultsOfHeavyTerm = 8300
 

@@ -1,7 +1,7 @@
 import { appendFileSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
 import {
   addComplaints,
   findBuiltTask,
@@ -16,8 +16,8 @@ import { getSheetFile, readSheet, selectSheetText } from '../../src/course/chall
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { getMistakeScript } from '../../src/course/scripts.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { listTitledParts } from '../../src/score/parts.ts'
+import { listTitledParts } from '../../src/progress/score/parts.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, openExam } from '../course/with-grading.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { mapNodes } from '../../src/common/topology.ts'
-import { listChanges, pairSettings } from '../../src/compare/review.ts'
-import { listSettings } from '../../src/compare/settings.ts'
+import { mapNodes } from '../../src/base/topology.ts'
+import { listChanges, pairSettings } from '../../src/checks/causes/review.ts'
+import { listSettings } from '../../src/checks/causes/settings.ts'
 
 describe('the changed lines of a mistake', () => {
   const file = '/etc/memcached.conf'

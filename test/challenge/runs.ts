@@ -1,10 +1,10 @@
 import { mkdirSync } from 'node:fs'
 import type { ChallengeKind, HelpStep } from '../../src/course/challenge/kinds.ts'
-import { sealMistake } from '../../src/lab/store/challenges.ts'
-import type { Home } from '../../src/lab/store/home.ts'
-import { appendJournal, type JournalEvent } from '../../src/lab/store/journal.ts'
-import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
-import { courseWorkspace, makeWorkspaceId } from '../../src/lab/store/workspace-id.ts'
+import { sealMistake } from '../../src/progress/journal/challenges.ts'
+import { appendJournal, type JournalEvent } from '../../src/progress/journal/journal.ts'
+import type { Home } from '../../src/progress/store/home.ts'
+import { createManifest, writeManifest } from '../../src/progress/store/manifest.ts'
+import { courseWorkspace, makeWorkspaceId } from '../../src/progress/store/workspace-id.ts'
 
 export const begun = (id: string, lab: string, kind: ChallengeKind, mistakes: string[] = []): JournalEvent => ({
   event: 'challenge-begun',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { canExplain, diagnoseFailures, findFollowUps } from '../../src/check/diagnose.ts'
-import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
+import { canExplain, diagnoseFailures, findFollowUps } from '../../src/checks/judge/diagnose.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/checks/judge/evaluate.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import type { DiagnosisDefinition } from '../../src/course/schema/diagnosis.ts'
 import { check, given, givenAll, solved, unknown } from './facts.ts'

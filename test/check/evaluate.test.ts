@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/checks/judge/evaluate.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import { absent, check, given, givenAll, solved, unknown } from './facts.ts'
 

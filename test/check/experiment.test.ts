@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
+import { nodeNames } from '../../src/base/topology.ts'
 import {
   findLastLine,
   judgeStepResults,
   keepStepOutput,
   type StepResult,
   selectNodes
-} from '../../src/check/experiment.ts'
-import { nodeNames } from '../../src/common/topology.ts'
+} from '../../src/checks/judge/experiment.ts'
 
 const result = (exitCode: number | undefined, stdout = ''): StepResult => ({
   node: 'controller1',

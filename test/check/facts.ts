@@ -1,9 +1,9 @@
-import type { ClusterFacts } from '../../src/check/evaluate.ts'
-import { type NodeName, nodeNames } from '../../src/common/topology.ts'
+import { type NodeName, nodeNames } from '../../src/base/topology.ts'
+import type { ClusterFacts } from '../../src/checks/judge/evaluate.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
-import type { FactValue, UnknownReason } from '../../src/probe/probe.ts'
-import { makeUnknownFacts } from '../../src/probe/read.ts'
-import { type FactKey, type ProbeId, probeIds } from '../../src/probe/registry.ts'
+import type { FactValue, UnknownReason } from '../../src/probes/probe.ts'
+import { makeUnknownFacts } from '../../src/probes/read.ts'
+import { type FactKey, type ProbeId, probeIds } from '../../src/probes/registry.ts'
 import { solvedFacts } from '../probe/recorded.ts'
 
 export const solved: ClusterFacts = solvedFacts()

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { reportExperiment } from '../../src/check/report.ts'
+import { reportExperiment } from '../../src/checks/judge/report.ts'
+import { summarizeFailure } from '../../src/checks/wording/failure.ts'
 import { isExperiment } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { Localization } from '../../src/course/localization.ts'
-import { summarizeFailure } from '../../src/failure/failure.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
 it('a failed step is told in a sentence, which names its controller once and no exception of Python', async () => {

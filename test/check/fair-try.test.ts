@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { ExperimentPart } from '../../src/check/plan/parts.ts'
-import { followsOtherLab } from '../../src/check/plan/verdict.ts'
+import type { ExperimentPart } from '../../src/checks/judge/plan/parts.ts'
+import { followsOtherLab } from '../../src/checks/judge/plan/verdict.ts'
 
 it.each([
   // The columns are: the labs that needed a rollback, lost services, the round, earlier failures, and the answer.

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { diagnoseFailures } from '../../src/check/diagnose.ts'
-import { evaluateChecks } from '../../src/check/evaluate.ts'
+import { diagnoseFailures } from '../../src/checks/judge/diagnose.ts'
+import { evaluateChecks } from '../../src/checks/judge/evaluate.ts'
 import type { Course } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
-import type { NodeFacts } from '../../src/probe/registry.ts'
+import type { NodeFacts } from '../../src/probes/registry.ts'
 import { edit, factsOf, solved, solvedFacts } from '../probe/recorded.ts'
 
 /** Checks of the machine itself, for every lab. */

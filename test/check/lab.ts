@@ -1,11 +1,11 @@
-import { diagnoseFailures } from '../../src/check/diagnose.ts'
-import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
-import type { NodeName, Topology } from '../../src/common/topology.ts'
+import type { NodeName, Topology } from '../../src/base/topology.ts'
+import { diagnoseFailures } from '../../src/checks/judge/diagnose.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/checks/judge/evaluate.ts'
 import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { DiagnosisDefinition } from '../../src/course/schema/diagnosis.ts'
 import { drawValues, type Values } from '../../src/course/variables.ts'
-import type { NodeFacts } from '../../src/probe/registry.ts'
+import type { NodeFacts } from '../../src/probes/registry.ts'
 import { topology } from '../probe/recorded.ts'
 
 /** A lab of the course with its checks, and what they say of a cluster; `isOwn` leaves only causes of its own. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
 import { folderWith } from '../dev/folder.ts'

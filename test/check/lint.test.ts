@@ -2,7 +2,7 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { meetsMatcher } from '../../src/check/matcher.ts'
+import { meetsMatcher } from '../../src/checks/judge/matcher.ts'
 import type { Matcher } from '../../src/course/schema/matcher.ts'
-import type { FactValue } from '../../src/probe/probe.ts'
+import type { FactValue } from '../../src/probes/probe.ts'
 
 const cases: readonly (readonly [Matcher, FactValue, boolean])[] = [
   [3, 3, true],

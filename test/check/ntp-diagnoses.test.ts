@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type NodeName, nodeNames } from '../../src/common/topology.ts'
+import { type NodeName, nodeNames } from '../../src/base/topology.ts'
 import { edit } from '../probe/recorded.ts'
 import { factsOf, recorded, topology } from '../probe/systems/chrony/recorded.ts'
 import { everywhere, labOf } from './lab.ts'

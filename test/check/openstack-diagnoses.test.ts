@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { buildTopology, type NodeName } from '../../src/common/topology.ts'
-import { joinOutput } from '../../src/probe/output.ts'
-import { probes } from '../../src/probe/registry.ts'
+import { buildTopology, type NodeName } from '../../src/base/topology.ts'
+import { joinOutput } from '../../src/probes/output.ts'
+import { probes } from '../../src/probes/registry.ts'
 import { edit, nonce, readRecorded } from '../probe/recorded.ts'
 import { everywhere, labOf } from './lab.ts'
 

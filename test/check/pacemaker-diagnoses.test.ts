@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterFacts } from '../../src/check/evaluate.ts'
-import type { NodeName } from '../../src/common/topology.ts'
+import type { NodeName } from '../../src/base/topology.ts'
+import type { ClusterFacts } from '../../src/checks/judge/evaluate.ts'
 import { edit, factsOf, solved as solvedMemcached, withSection } from '../probe/recorded.ts'
 import { clusterFactsOf, inSituation, solvedCluster } from '../probe/systems/pacemaker/recorded.ts'
 import { given } from './facts.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgeRecordedExperiment } from '../../src/check/recorded-experiment.ts'
+import { judgeRecordedExperiment } from '../../src/checks/judge/recorded-experiment.ts'
 import type { ExperimentCheck } from '../../src/course/schema/check.ts'
 
 const says = { en: 'A step', 'zh-CN': '一步' }

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
-import { type Clock, checkUntilSettled, type SettleOptions } from '../../src/check/retry.ts'
-import { nodeNames } from '../../src/common/topology.ts'
+import { nodeNames } from '../../src/base/topology.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/checks/judge/evaluate.ts'
+import { type Clock, checkUntilSettled, type SettleOptions } from '../../src/checks/judge/retry.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import { absent, check, given, solved, unknown } from './facts.ts'
 

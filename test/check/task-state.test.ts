@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { CheckResult, Outcome } from '../../src/check/outcome.ts'
-import { addCheckStates, getShownOutcome, getTaskState, type TaskWork } from '../../src/check/task-state.ts'
+import type { CheckResult, Outcome } from '../../src/checks/judge/outcome.ts'
+import { addCheckStates, getShownOutcome, getTaskState, type TaskWork } from '../../src/checks/judge/task-state.ts'
 import { deviates, logs } from '../failure/plain.ts'
 
 const names = ['install', 'form', 'fence'] as const

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { makeExcerpt, toOneLine } from '../../src/check/text.ts'
+import { makeExcerpt, toOneLine } from '../../src/checks/judge/text.ts'
 
 describe('an excerpt', () => {
   it('is the beginning, and says that there was more', () => {

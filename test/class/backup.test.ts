@@ -7,7 +7,7 @@ import { isCopyTooOld } from '../../src/class/backup/fetch.ts'
 import { formatCronLine, formatUnits, replaceCronLine } from '../../src/class/backup/schedule-text.ts'
 import { copyExamGrades, findLearnerFiles } from '../../src/class/exam/grades.ts'
 import type { ClassMember } from '../../src/class/store.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 describe("the line of a class in the instructor's crontab", () => {

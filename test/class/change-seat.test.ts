@@ -8,9 +8,9 @@ import { type ClassAttempt, writeClassAttempt } from '../../src/class/exam/attem
 import { moveToOwnSeat } from '../../src/class/exam/change-seat.ts'
 import { locateFetchedDesk, OpenClass, requireClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { appendJournal } from '../../src/lab/store/journal.ts'
-import { writeLearner } from '../../src/lab/store/learner.ts'
+import { appendJournal } from '../../src/progress/journal/journal.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { writeLearner } from '../../src/progress/store/learner.ts'
 import { inMinutes } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 

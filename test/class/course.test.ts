@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compareCourses, findKeptCourse, keepCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { examOf } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ClassAttempt } from '../../src/class/exam/attempt.ts'
 import { dateSittingEnd, findUnusedMinutes, findWantedSeat, mayStillWork } from '../../src/class/exam/clock.ts'
-import { reportExamDoubts } from '../../src/grade/scoring/exams.ts'
-import { findAttempts, listNewExamLines } from '../../src/lab/store/attempts.ts'
-import type { JournalEvent, JournalLine } from '../../src/lab/store/journal-line.ts'
-import { listReductions } from '../../src/score/reductions.ts'
+import { reportExamDoubts } from '../../src/grading/scoring/exams.ts'
+import { findAttempts, listNewExamLines } from '../../src/progress/journal/attempts.ts'
+import type { JournalEvent, JournalLine } from '../../src/progress/journal/journal-line.ts'
+import { listReductions } from '../../src/progress/score/reductions.ts'
 import { courseOf } from '../grade/lab.ts'
 
 const timeAt = (minute: number) => Date.UTC(2027, 2, 1, 9, minute)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { formatFeedback } from '../../src/cli/commands/class/feedback.ts'
-import type { GradeDocument } from '../../src/grade/report/document.ts'
+import type { GradeDocument } from '../../src/grading/report/document.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { LabProgress } from '../../src/score/progress.ts'
+import type { LabProgress } from '../../src/progress/score/progress.ts'
 
 const item = (title: string, outcome: string, credit: number) => ({
   id: `ntp.${title}`,

@@ -18,8 +18,8 @@ import { run as recover } from '../../src/cli/commands/class/recover.ts'
 import { run as remove } from '../../src/cli/commands/class/remove.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
 vi.mock('../../src/class/servers/disk.ts', () => ({ fetchDisk: async () => ({}) }))

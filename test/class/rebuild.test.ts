@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { planRebuild } from '../../src/class/rebuild.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
+import type { JournalLine } from '../../src/progress/journal/journal-line.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
 import { inMinutes, withKeys } from '../course/with-grading.ts'
 
 const course = await loadCourse('labs')

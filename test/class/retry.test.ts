@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
+import { environmentError } from '../../src/base/errors.ts'
 import { retryFailed } from '../../src/class/exam/retry.ts'
-import { environmentError } from '../../src/common/errors.ts'
 
 const atOnce = async () => undefined
 

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type Visit, visitLearner } from '../../src/class/visit.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const visitFrom = (folder: string) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { withExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { expandTyped } from '../../src/cli/completion/quoting.ts'
-import { createManifest } from '../../src/lab/store/manifest.ts'
+import { createManifest } from '../../src/progress/store/manifest.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { program, quorate } from '../dev/program.ts'
 

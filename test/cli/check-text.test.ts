@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterFacts } from '../../src/check/evaluate.ts'
+import type { ClusterFacts } from '../../src/checks/judge/evaluate.ts'
 import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { splitCells } from '../../src/terminal/cells.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { splitCells } from '../../src/render/terminal/cells.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import { absent, given, solved, unknown } from '../check/facts.ts'
 import { chinese, course, english, reportOn } from '../check/report-on.ts'
 

@@ -1,10 +1,10 @@
 // The commands of drills that need no controllers.
 
 import { describe, expect, it } from 'vitest'
-import { programFile } from '../../src/dev/program.ts'
-import { openTerminal } from '../../src/dev/terminal.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
+import { programFile } from '../tools/program.ts'
+import { openTerminal } from '../tools/terminal.ts'
 
 /** A home without a lab, on a machine without an engine. */
 const withoutLab = () => {

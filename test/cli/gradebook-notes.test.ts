@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { packSubmission } from '../../src/grade/submission/seal.ts'
+import { packSubmission } from '../../src/grading/submission/seal.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 import { honest, journalOf, newKey } from '../grade/handed-in.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { appendJournal } from '../../src/lab/store/journal.ts'
+import { appendJournal } from '../../src/progress/journal/journal.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { buildHostReport } from '../../src/cli/machines/host-report.ts'
-import type { DoctorFinding } from '../../src/engine/engine.ts'
-import { createHost, type Host } from '../../src/engine/host.ts'
+import type { DoctorFinding } from '../../src/engines/engine.ts'
+import { createHost, type Host } from '../../src/engines/host.ts'
 
 const kernelLog = readFileSync(new URL('../fixtures/hosts/credentials-denied.dmesg.txt', import.meta.url), 'utf8')
 

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { run } from '../../src/cli/commands/lint.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 
 it('advises on words of the glossary by file and line, and still finds nothing wrong', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-lint-'))

@@ -5,7 +5,7 @@ import { run } from '../../src/cli/commands/lint.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
 /** The output of `quorate lint`, with its exit code. */

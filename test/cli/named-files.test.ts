@@ -2,11 +2,11 @@ import { linkSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import type { QuorateError } from '../../src/base/errors.ts'
 import { commands } from '../../src/cli/commands.ts'
 import type { CommandDefinition, NamedFile } from '../../src/cli/definition.ts'
 import { requireSeparateOutputs } from '../../src/cli/named-files.ts'
-import type { QuorateError } from '../../src/common/errors.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 /** The course lies among an instructor's other files. The result is the code of the refusal. */

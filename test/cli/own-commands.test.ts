@@ -4,13 +4,13 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { rootFolder } from '../../src/common/root.ts'
-import { version } from '../../src/common/version.ts'
-import { openTerminal } from '../../src/dev/terminal.ts'
+import { planCommand } from '../../src/base/own-process/user-command.ts'
+import { rootFolder } from '../../src/base/root.ts'
+import { version } from '../../src/base/version.ts'
 import { setCommandsInCourse, setInvocation, withOwnCommands, withPlainCommands } from '../../src/i18n/invocation.ts'
-import { planCommand } from '../../src/runtime/user-command.ts'
 import { folderWith } from '../dev/folder.ts'
 import { environment, pathWithoutQuorate, program, quorate } from '../dev/program.ts'
+import { openTerminal } from '../tools/terminal.ts'
 
 const newUser = () => {
   const HOME = folderWith({ '.bashrc': 'alias a=b' })

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { createProgress } from '../../src/cli/output/progress.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 
 afterEach(() => void vi.useRealTimers())
 

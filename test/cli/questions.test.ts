@@ -13,9 +13,9 @@ import { run as solve } from '../../src/cli/commands/solve.ts'
 import { run as verify } from '../../src/cli/commands/verify/verify.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { readJournal } from '../../src/lab/store/journal.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { readJournal } from '../../src/progress/journal/journal.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 
 const courseFolder = fileURLToPath(new URL('../fixtures/courses/questions', import.meta.url))
 

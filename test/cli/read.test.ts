@@ -7,8 +7,8 @@ import { run } from '../../src/cli/commands/read.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 
 const courseFolder = fileURLToPath(new URL('../fixtures/courses/screens', import.meta.url))
 

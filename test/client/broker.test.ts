@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
-import { createCallOperation } from '../../src/client/call.ts'
-import { createMessageOperation } from '../../src/client/messages.ts'
-import { createKeySource } from '../../src/client/operation.ts'
+import { createCallOperation } from '../../src/testbed/client/call.ts'
+import { createMessageOperation } from '../../src/testbed/client/messages.ts'
+import { createKeySource } from '../../src/testbed/client/operation.ts'
 
 const host = '127.0.0.1'
 

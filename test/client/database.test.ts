@@ -13,7 +13,7 @@ const write = async (readBack: () => Promise<unknown[]>) => {
   // The tests of this folder share their modules, so the driver is replaced for this one import only.
   vi.resetModules()
   vi.doMock('mysql2/promise', () => ({ createConnection: async () => connection }))
-  const { createRowOperation } = await import('../../src/client/database.ts')
+  const { createRowOperation } = await import('../../src/testbed/client/database.ts')
   vi.doUnmock('mysql2/promise')
   vi.resetModules()
   const acknowledged: unknown[] = []

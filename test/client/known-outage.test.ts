@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { runClient } from '../../src/client/client.ts'
-import { findLastEnd, measureOutage } from '../../src/client/measure/outage.ts'
-import { Tally } from '../../src/client/measure/tally.ts'
+import { findLastEnd, measureOutage } from '../../src/checks/outages/outage.ts'
+import { Tally } from '../../src/checks/outages/tally.ts'
+import { runClient } from '../../src/testbed/client/client.ts'
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }))
 afterEach(() => void vi.useRealTimers())

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type LogEntry, parseLogLine } from '../../src/client/measure/log.ts'
-import { findFirstNotice, getSign, isServed, measureOutage } from '../../src/client/measure/outage.ts'
-import { drillRecordingSchema } from '../../src/drill/judge/recording.ts'
+import { drillRecordingSchema } from '../../src/checks/drills/recording.ts'
+import { type LogEntry, parseLogLine } from '../../src/checks/outages/log.ts'
+import { findFirstNotice, getSign, isServed, measureOutage } from '../../src/checks/outages/outage.ts'
 import { recorded, requests, tallyOf } from '../drill/recorded.ts'
 
 const good = () => 'answered' as const

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildTopology, type NodeName, nodeNames } from '../../src/common/topology.ts'
-import { createPlaceFilter, type Description, readDescription } from '../../src/compare/description.ts'
-import { compareWithPassedSetup, findOddLines } from '../../src/compare/differences.ts'
-import { normalizeLines } from '../../src/compare/lines.ts'
-import { listDifferences } from '../../src/grade/submission/error-output.ts'
-import { decodeSetup } from '../../src/probe/setup/setup.ts'
+import { buildTopology, type NodeName, nodeNames } from '../../src/base/topology.ts'
+import { createPlaceFilter, type Description, readDescription } from '../../src/checks/causes/description.ts'
+import { compareWithPassedSetup, findOddLines } from '../../src/checks/causes/differences.ts'
+import { normalizeLines } from '../../src/checks/causes/lines.ts'
+import { listDifferences } from '../../src/grading/submission/error-output.ts'
+import { decodeSetup } from '../../src/probes/setup/setup.ts'
 
 const fromOthersOf = (...given: Parameters<typeof findOddLines>) => listDifferences(findOddLines(...given))
 const fromEarlierOf = (...given: Parameters<typeof compareWithPassedSetup>) =>

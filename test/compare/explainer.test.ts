@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { buildTopology, mapNodes } from '../../src/common/topology.ts'
-import { createExplainer } from '../../src/compare/explainer.ts'
+import { maskAnyFile } from '../../src/base/secrets/redact.ts'
+import { buildTopology, mapNodes } from '../../src/base/topology.ts'
+import { createExplainer } from '../../src/checks/causes/explainer.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { decodeSetup } from '../../src/probe/setup/setup.ts'
-import { maskAnyFile } from '../../src/secrets/redact.ts'
+import { decodeSetup } from '../../src/probes/setup/setup.ts'
 
 const { labs } = await loadCourse('labs')
 

@@ -1,17 +1,17 @@
 // Situations with more than one thing wrong, made of real recordings.
 
 import { describe, expect, it } from 'vitest'
-import type { CheckResult } from '../../src/check/outcome.ts'
-import { forEachNode, type NodeName, nodeNames } from '../../src/common/topology.ts'
+import { addDifferences } from '../../src/authoring/proofs/check-state.ts'
+import { readLabRecordings, restoreSetting } from '../../src/authoring/proofs/recording/replay-lab.ts'
+import { forEachNode, type NodeName, nodeNames } from '../../src/base/topology.ts'
+import type { CheckResult } from '../../src/checks/judge/outcome.ts'
+import { describeFailure } from '../../src/checks/wording/failure.ts'
+import { layOutFailure } from '../../src/checks/wording/rows.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { describeFailure } from '../../src/failure/failure.ts'
-import { layOutFailure } from '../../src/failure/rows.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
-import type { RawSetup } from '../../src/probe/setup/setup.ts'
-import { addDifferences } from '../../src/prove/check-state.ts'
-import { readLabRecordings, restoreSetting } from '../../src/prove/recording/replay-lab.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import type { RawSetup } from '../../src/probes/setup/setup.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
+import { readRightSetups } from '../../src/testbed/explaining/right-setups.ts'
 
 const course = await loadCourse('labs')
 const page = { messages: en, columns: 200, paint: createPaint(false, true) }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { formatWithContext } from '../../src/check/finding.ts'
-import { findNamedLines, findOptionLines } from '../../src/compare/option-lines.ts'
+import { findNamedLines, findOptionLines } from '../../src/checks/causes/option-lines.ts'
+import { formatWithContext } from '../../src/checks/judge/finding.ts'
 
 const find = (fact: string, path: string, ...lines: readonly string[]) =>
   findOptionLines('controller1', [fact], [{ path, text: lines.join('\n') }]).map(({ lines: found, ...finding }) => [

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Finding } from '../../src/check/finding.ts'
-import { keepAtBestChecks } from '../../src/compare/rank.ts'
-import type { Failed } from '../../src/compare/relevance.ts'
-import { toPastedCommand } from '../../src/failure/commands.ts'
+import { keepAtBestChecks } from '../../src/checks/causes/rank.ts'
+import type { Failed } from '../../src/checks/causes/relevance.ts'
+import type { Finding } from '../../src/checks/judge/finding.ts'
+import { toPastedCommand } from '../../src/checks/wording/commands.ts'
 import { deviates, differs, hasNoEffect, inEffect, linked, logs, rank } from '../failure/plain.ts'
 
 const node = 'controller3'

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import type { CheckResult } from '../../src/check/outcome.ts'
-import { listDifferences } from '../../src/grade/submission/error-output.ts'
-import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
-import type { RawSetup } from '../../src/probe/setup/setup.ts'
-import { addDifferences } from '../../src/prove/check-state.ts'
-import { readLabRecordings, restoreSetting } from '../../src/prove/recording/replay-lab.ts'
+import { addDifferences } from '../../src/authoring/proofs/check-state.ts'
+import { readLabRecordings, restoreSetting } from '../../src/authoring/proofs/recording/replay-lab.ts'
+import type { CheckResult } from '../../src/checks/judge/outcome.ts'
+import { listDifferences } from '../../src/grading/submission/error-output.ts'
+import type { RawSetup } from '../../src/probes/setup/setup.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
+import { readRightSetups } from '../../src/testbed/explaining/right-setups.ts'
 import { original } from '../prove/copy.ts'
 
 const lab = requireCourseLab(original, 'keystone')

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { listAbsentLines, listPresentLines } from '../../src/check/finding.ts'
-import { compareWithRightSetups } from '../../src/compare/right-setups.ts'
-import { listSettings } from '../../src/compare/settings.ts'
+import { compareWithRightSetups } from '../../src/checks/causes/right-setups.ts'
+import { listSettings } from '../../src/checks/causes/settings.ts'
+import { listAbsentLines, listPresentLines } from '../../src/checks/judge/finding.ts'
 
 type Files = Record<string, string>
 

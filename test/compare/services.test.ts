@@ -1,12 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { CheckResult } from '../../src/check/outcome.ts'
-import { buildTopology } from '../../src/common/topology.ts'
-import { createExplainer } from '../../src/compare/explainer.ts'
-import { pickErrors } from '../../src/compare/services.ts'
+import { buildTopology } from '../../src/base/topology.ts'
+import { createExplainer } from '../../src/checks/causes/explainer.ts'
+import { pickErrors } from '../../src/checks/causes/services.ts'
+import type { CheckResult } from '../../src/checks/judge/outcome.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { describeProbe, type ProbeId } from '../../src/probe/registry.ts'
-import type { RawSetup } from '../../src/probe/setup/setup.ts'
+import { describeProbe, type ProbeId } from '../../src/probes/registry.ts'
+import type { RawSetup } from '../../src/probes/setup/setup.ts'
 import { rank } from '../failure/plain.ts'
 
 const [template] = (await loadCourse('test/fixtures/courses/small')).labs

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/base/topology.ts'
 import {
   buildSystemsScript,
   createPlaceFilter,
   type Description,
   readDescription
-} from '../../src/compare/description.ts'
-import { compareWithPassedSetup, findOddLines } from '../../src/compare/differences.ts'
-import { listDifferences } from '../../src/grade/submission/error-output.ts'
-import type { BuiltInId } from '../../src/probe/registry.ts'
+} from '../../src/checks/causes/description.ts'
+import { compareWithPassedSetup, findOddLines } from '../../src/checks/causes/differences.ts'
+import { listDifferences } from '../../src/grading/submission/error-output.ts'
+import type { BuiltInId } from '../../src/probes/registry.ts'
 
 const read = (...raw: string[][]) => readDescription(raw, (text) => text)
 const since = (before: Description, now: Description, probes: BuiltInId[] = ['keystone']) =>

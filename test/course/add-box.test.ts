@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { addBoxToYaml } from '../../src/course/new/add-box.ts'
+import { addBoxToYaml } from '../../src/authoring/new/add-box.ts'
 
 const [oldSum, sha256] = ['a'.repeat(64), 'b'.repeat(64)]
 const box = { provider: 'virtualbox', architecture: 'amd64', url: 'https://example.org/new.box', sha256 } as const

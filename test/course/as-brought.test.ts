@@ -1,13 +1,13 @@
 import { cpSync, readdirSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
+import { stampFolders } from '../../src/cli/vm/package.ts'
 import { readLessonText } from '../../src/course/lesson/lesson.ts'
 import { copyCourse } from '../../src/course/load/copy.ts'
 import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { parseYaml } from '../../src/course/load/yaml.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { stampFolders } from '../../src/vm/package.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const makeCourse = (): string => {

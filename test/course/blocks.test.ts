@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/base/topology.ts'
 import { addBlockIds } from '../../src/course/lesson/block-ids.ts'
 import { readBlocks } from '../../src/course/lesson/blocks.ts'
 import { prepareShownSection } from '../../src/course/lesson/gaps.ts'
 import { parseLesson, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { readPages } from '../../src/course/lesson/lesson-steps.ts'
 import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
-import { renderDocument } from '../../src/markdown/render.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { renderDocument } from '../../src/render/markdown/render.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import { original } from '../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))

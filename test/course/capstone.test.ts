@@ -5,9 +5,9 @@ import { findCodeBlocks, readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
-import { submissionSchema } from '../../src/grade/submission/submission.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { computeProgress } from '../../src/score/progress.ts'
+import { submissionSchema } from '../../src/grading/submission/submission.ts'
+import { computeProgress } from '../../src/progress/score/progress.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
 
 const course = await loadCourse('labs')
 const [capstone, takeover] = [requireCourseLab(course, 'capstone'), requireCourseLab(course, 'takeover')]

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { listFactChecks } from '../../src/course/course.ts'
 import { readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'

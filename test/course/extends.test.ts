@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { copyCourse } from '../../src/course/load/copy.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'

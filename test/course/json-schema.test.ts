@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { jsonSchemas, toJsonSchema } from '../../src/course/new/json-schema.ts'
+import { jsonSchemas, toJsonSchema } from '../../src/authoring/new/json-schema.ts'
 
 describe('the JSON Schemas in docs/schemas', () => {
   it.each(Object.entries(jsonSchemas))('say of %s what Quorate reads', async (name, schema) => {

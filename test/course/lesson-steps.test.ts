@@ -5,8 +5,8 @@ import { findCodeBlocks, parseLesson, readLesson, readLessonText } from '../../s
 import { parseSteps, readPages } from '../../src/course/lesson/lesson-steps.ts'
 import { lintInstructions } from '../../src/course/lint/lint-code.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { renderDocument } from '../../src/markdown/render.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { renderDocument } from '../../src/render/markdown/render.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 
 const block = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n`
 

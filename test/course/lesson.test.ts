@@ -1,12 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/base/topology.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
 import { readKnownCommands } from '../../src/course/lint/lint-code.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
 import { locales } from '../../src/i18n/messages.ts'
-import { measureWidth } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/render/terminal/cells.ts'
 import { layOutLab, layOutPanes } from '../../src/tui/lab/pane-layout.ts'
 
 const { file, labs } = await loadCourse('labs')

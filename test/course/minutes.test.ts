@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { labRecordingSchema } from '../../src/authoring/proofs/recording/format.ts'
 import { isOfQuestions } from '../../src/course/course.ts'
 import { readLessonText } from '../../src/course/lesson/lesson.ts'
 import { estimateMinutes } from '../../src/course/lesson/minutes.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { getLabRecordingsFolder, listRecordingNames, readRecording } from '../../src/course/recordings.ts'
 import type { Question } from '../../src/course/schema/question.ts'
-import { labRecordingSchema } from '../../src/prove/recording/format.ts'
 
 const text = { en: 'Text', 'zh-CN': '文字' }
 const guess: Question = { id: 'guess', points: 0, kind: 'choice', question: text, choices: [] }

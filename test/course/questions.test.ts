@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/base/topology.ts'
 import { evaluateFormula, parseFormula } from '../../src/course/formula.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { judgeAnswer } from '../../src/course/quiz.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/base/topology.ts'
 import type { VariableDefinition } from '../../src/course/schema/course.ts'
 import {
   drawValues,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { computeSeatDisk, computeSeatMemory } from '../../src/class/seats/size.ts'
 import { findFittingMemory } from '../../src/class/servers/placement.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { findDoneTasks } from '../../src/score/earned.ts'
+import { findDoneTasks } from '../../src/progress/score/earned.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const courseWith = (grading: string, files = {}, title = 'HA'): string =>

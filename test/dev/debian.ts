@@ -2,15 +2,15 @@
 
 import { join } from 'node:path'
 import { execa } from 'execa'
-import type { Job } from '../../src/common/job.ts'
-import type { Release } from '../../src/common/release.ts'
-import { rootFolder } from '../../src/common/root.ts'
-import { createHost } from '../../src/engine/host.ts'
-import { type BuildContext, ensureImage } from '../../src/engine/image/build.ts'
-import { findMirror } from '../../src/engine/image/mirror.ts'
-import { type Architecture, findArchitecture, hashRecipe, recipeFolder } from '../../src/engine/image/recipe.ts'
-import { findMissingPackages, installPackages } from '../../src/engine/install.ts'
-import { type RunProgram, runProgram } from '../../src/process/run.ts'
+import type { Job } from '../../src/base/job.ts'
+import { type RunProgram, runProgram } from '../../src/base/programs/run.ts'
+import type { Release } from '../../src/base/release.ts'
+import { rootFolder } from '../../src/base/root.ts'
+import { createHost } from '../../src/engines/host.ts'
+import { type BuildContext, ensureImage } from '../../src/engines/image/build.ts'
+import { findMirror } from '../../src/engines/image/mirror.ts'
+import { type Architecture, findArchitecture, hashRecipe, recipeFolder } from '../../src/engines/image/recipe.ts'
+import { findMissingPackages, installPackages } from '../../src/engines/install.ts'
 
 export const debianCache = join(rootFolder, '.cache', 'debian')
 

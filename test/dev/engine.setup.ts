@@ -1,6 +1,6 @@
 import type { TestProject } from 'vitest/node'
-import { removeFile } from '../../src/lab/store/files.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import { removeFile } from '../../src/progress/store/files.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { findEngineNeeds } from './engine-needs.ts'
 import { type EngineVerdict, engineVerdict } from './engine-verdict.ts'
 import { environment, quorate } from './program.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { findLockFaults } from '../../src/dev/lock.ts'
+import { findLockFaults } from '../tools/lock.ts'
 
 describe('the lock file', () => {
   it('installs on every machine and platform', () => {

@@ -7,7 +7,7 @@ import manifest from '../../package.json' with { type: 'json' }
 import lock from '../../package-lock.json' with { type: 'json' }
 import { listProgramFiles } from '../../src/class/servers/program.ts'
 import { isOnlyForAuthors } from '../../src/course/recordings.ts'
-import { listRecipeFiles } from '../../src/engine/image/recipe.ts'
+import { listRecipeFiles } from '../../src/engines/image/recipe.ts'
 
 const listSchema = z.tuple([z.object({ files: z.array(z.object({ path: z.string() })) })])
 
@@ -25,7 +25,7 @@ const filesBelow = (folder: string): string[] =>
 
 describe('the package', () => {
   it('holds the course, what machines are made from and what starts it, and no sources, tests or recorded mistakes', async () => {
-    const image = 'src/engine/image'
+    const image = 'src/engines/image'
     const needed = [
       'LICENSE',
       'src/class/seats/session.sh',
@@ -39,19 +39,19 @@ describe('the package', () => {
       'Vagrantfile.tpl',
       manifest.bin.quorate,
       ...filesBelow('labs').filter((path) => !isOnlyForAuthors(path.slice('labs/'.length))),
-      ...filesBelow('src/engine/vagrant/box'),
-      ...filesBelow('src/engine/lxd/self-test').filter((path) => path.endsWith('.sh')),
-      'src/engine/image/cached-apt-get.sh',
-      'src/engine/lxd/grow-pool.sh',
-      'src/engine/packages/fetch-on-controller.sh',
-      'src/lab/experiment/relay.py',
-      'src/lab/experiment/started-units.sh',
-      'src/lab/inspect/slow-machine.bash',
-      'src/lab/machines/emulated.sh',
-      'src/lab/machines/network-trial.pl',
-      'src/lab/solving/renew-files.sh',
-      ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),
-      'src/vm/lab-host.sh',
+      ...filesBelow('src/engines/vagrant/box'),
+      ...filesBelow('src/engines/lxd/self-test').filter((path) => path.endsWith('.sh')),
+      'src/engines/image/cached-apt-get.sh',
+      'src/engines/lxd/grow-pool.sh',
+      'src/engines/packages/fetch-on-controller.sh',
+      'src/testbed/experiment/relay.py',
+      'src/testbed/experiment/started-units.sh',
+      'src/testbed/inspect/slow-machine.bash',
+      'src/testbed/machines/emulated.sh',
+      'src/testbed/machines/network-trial.pl',
+      'src/testbed/solving/renew-files.sh',
+      ...filesBelow('src/probes').filter((path) => !path.endsWith('.ts')),
+      'src/cli/vm/lab-host.sh',
       ...(await listRecipeFiles(image)).map((file) => `${image}/${file}`)
     ]
     const packed = packedFiles()
@@ -67,7 +67,7 @@ describe('the package', () => {
   })
 
   it("gives the desks of a class each script that a learner's commands run", () => {
-    const scripts = ['src/lab', 'src/probe'].flatMap(filesBelow).filter((path) => !/\.tsx?$/.test(path))
+    const scripts = ['src/testbed', 'src/probes'].flatMap(filesBelow).filter((path) => !/\.tsx?$/.test(path))
     expect(listProgramFiles()).toEqual(expect.arrayContaining(scripts))
   })
 

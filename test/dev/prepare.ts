@@ -2,10 +2,10 @@
 // also over that of sudo. `--yes` is the permission; exit code 0 means that it was given. `--engine` and `--browser` include those.
 
 import { createInterface } from 'node:readline/promises'
-import { createHost } from '../../src/engine/host.ts'
-import { buildProxyOption } from '../../src/lab/machines/as-root.ts'
-import { quoteCommand, runInForeground } from '../../src/process/foreground.ts'
-import { runProgram } from '../../src/process/run.ts'
+import { quoteCommand, runInForeground } from '../../src/base/programs/foreground.ts'
+import { runProgram } from '../../src/base/programs/run.ts'
+import { createHost } from '../../src/engines/host.ts'
+import { buildProxyOption } from '../../src/testbed/machines/as-root.ts'
 import { packagesToInstall } from './programs.ts'
 
 const isAllowed = process.argv.includes('--yes')

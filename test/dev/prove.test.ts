@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { loadDrills } from '../../src/course/drills/read.ts'
-import { estimateMs, type ProofItem, type ProofJob, planShares } from '../../src/dev/prove/schedule.ts'
-import { selectWithDependants } from '../../src/dev/prove/survey.ts'
 import { original } from '../prove/copy.ts'
+import { estimateMs, type ProofItem, type ProofJob, planShares } from '../tools/prove/schedule.ts'
+import { selectWithDependants } from '../tools/prove/survey.ts'
 
 const minute = 60_000
 const due = (id: string, minutes: number): ProofItem => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findSourceFaults } from '../../src/dev/sources.ts'
+import { findSourceFaults } from '../tools/sources.ts'
 
 describe('Chinese text in a source file', () => {
   it('is a fault, named with its line', () => {
@@ -13,7 +13,7 @@ describe('Chinese text in a source file', () => {
   })
 
   it('is not punctuation, which is data for line breaking and parsing', () => {
-    expect(findSourceFaults('src/terminal/wrap.ts', "const closing = '，。；：、）」'")).toEqual([])
+    expect(findSourceFaults('src/render/terminal/wrap.ts', "const closing = '，。；：、）」'")).toEqual([])
   })
 })
 

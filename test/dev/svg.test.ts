@@ -1,6 +1,6 @@
 import xterm from '@xterm/headless'
 import { describe, expect, it } from 'vitest'
-import { drawMovingSvg, drawSvg } from '../../src/dev/svg.ts'
+import { drawMovingSvg, drawSvg } from '../tools/svg.ts'
 
 const size = { columns: 20, rows: 2 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import * as z from 'zod'
-import { findUnreadFacts } from '../../src/dev/unread-facts.ts'
+import { findUnreadFacts } from '../tools/unread-facts.ts'
 
 const redis = { id: 'redis', facts: { info: { role: z.string() } } }
 

@@ -9,7 +9,7 @@ const lettersOf = (text: string): string => text.replace(/\P{L}/gu, '')
 
 const sources = [
   'src/i18n/**/*.ts',
-  'src/probe/**/*.{en,zh-CN}.ts',
+  'src/probes/**/*.{en,zh-CN}.ts',
   'labs/{*-memcached,diagnoses,drills,experiments}/**/*.{md,yaml}',
   'docs/captures/replay.json'
 ]

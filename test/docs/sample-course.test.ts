@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lintCourse } from '../../src/check/lint.ts'
+import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { listGradedParts } from '../../src/course/grading/parts.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { read } from './pages.ts'

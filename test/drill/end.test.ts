@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { getComebackSlowness } from '../../src/drill/run/end.ts'
-import type { Testbed } from '../../src/lab/store/testbed.ts'
+import type { Testbed } from '../../src/progress/store/testbed.ts'
+import { getComebackSlowness } from '../../src/testbed/drills/end.ts'
 
 it.each([
   { processor: 1, now: 1.5, factor: 1.5 },

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
-import type { LogEntry } from '../../src/client/measure/log.ts'
-import { Tally } from '../../src/client/measure/tally.ts'
+import { type DrillRecording, drillRecordingSchema } from '../../src/checks/drills/recording.ts'
+import { scoreRun } from '../../src/checks/drills/score.ts'
+import type { LogEntry } from '../../src/checks/outages/log.ts'
+import { Tally } from '../../src/checks/outages/tally.ts'
 import { requireDrillItem } from '../../src/course/drills/drills.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { type DrillRecording, drillRecordingSchema } from '../../src/drill/judge/recording.ts'
-import { scoreRun } from '../../src/drill/judge/score.ts'
 
 export const course = await loadCourse('labs')
 export const { all: drills } = await loadDrills(course)

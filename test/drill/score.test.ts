@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { DrillAnswer } from '../../src/client/measure/log.ts'
-import type { DrillRecording } from '../../src/drill/judge/recording.ts'
+import type { DrillRecording } from '../../src/checks/drills/recording.ts'
+import type { DrillAnswer } from '../../src/checks/outages/log.ts'
 import { judged, recorded, requests, tallyOf } from './recorded.ts'
 
 const evidence = 'echo show stat | socat - /run/haproxy/admin.sock'

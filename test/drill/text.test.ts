@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/base/topology.ts'
+import { buildReview, layOutDrillReview } from '../../src/checks/drills/text/review.ts'
+import { layOutLatest, layOutTimeline } from '../../src/checks/drills/text/timeline.ts'
 import { drawValues } from '../../src/course/variables.ts'
-import { buildReview, layOutDrillReview } from '../../src/drill/text/review.ts'
-import { layOutLatest, layOutTimeline } from '../../src/drill/text/timeline.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { measureWidth } from '../../src/terminal/cells.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { measureWidth } from '../../src/render/terminal/cells.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import { course, drills, recorded, requests, tallyOf } from './recorded.ts'
 
 const paint = createPaint(false, true)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { LxdClient } from '../../src/engine/lxd/client.ts'
+import { LxdClient } from '../../src/engines/lxd/client.ts'
 import { begin, json, quorate, upUntouched } from '../dev/program.ts'
 
 /** Where an init system runs, it looks after the daemon itself, and may not like it to be killed. */

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
-import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
+import type { CheckReport, CheckResult } from '../../src/checks/judge/outcome.ts'
 import { folderWith } from '../dev/folder.ts'
 import { begin, json, on, quorate, testPrefix } from '../dev/program.ts'
 

@@ -1,10 +1,10 @@
 // A learner in a clone, who has no `quorate` on the PATH, types what the lesson lab-tour prints for the lab host.
 
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import { rootFolder } from '../../src/common/root.ts'
+import { rootFolder } from '../../src/base/root.ts'
 import { findCodeBlocks } from '../../src/course/lesson/lesson.ts'
-import { openTerminal } from '../../src/dev/terminal.ts'
 import { environment, pathWithoutQuorate, program, quorate, upUntouched } from '../dev/program.ts'
+import { openTerminal } from '../tools/terminal.ts'
 
 const timeout = 180_000
 const inClone = { PATH: pathWithoutQuorate, INIT_CWD: rootFolder }

@@ -1,9 +1,9 @@
 // A lab host whose apt has no mirror of Debian, such as Ubuntu. Only that answer of apt is replaced.
 
 import { describe, expect, it } from 'vitest'
-import { fetchMirror } from '../../src/engine/image/mirror.ts'
-import { fetchPackages } from '../../src/engine/packages/fetch.ts'
-import { type RunProgram, runProgram } from '../../src/process/run.ts'
+import { type RunProgram, runProgram } from '../../src/base/programs/run.ts'
+import { fetchMirror } from '../../src/engines/image/mirror.ts'
+import { fetchPackages } from '../../src/engines/packages/fetch.ts'
 import { ownArchitecture, silentJob } from '../dev/debian.ts'
 import { folderWith } from '../dev/folder.ts'
 

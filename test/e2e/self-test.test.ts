@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
-import { listTroubledUnits, unitStatusScript } from '../../src/engine/unit-trouble.ts'
+import { listTroubledUnits, unitStatusScript } from '../../src/engines/unit-trouble.ts'
 import { quorate, upUntouched } from '../dev/program.ts'
 
 const bash = async (script: string): Promise<string> =>
   (await quorate(['exec', 'controller1', '--', 'bash', '-c', script, 'bash', '60'])).stdout.trim()
 
-const run = (name: string) => bash(readFileSync(`src/engine/lxd/self-test/${name}.sh`, 'utf8'))
+const run = (name: string) => bash(readFileSync(`src/engines/lxd/self-test/${name}.sh`, 'utf8'))
 
 beforeAll(upUntouched)
 

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import type { CheckReport } from '../../src/check/outcome.ts'
-import { openTerminal } from '../../src/dev/terminal.ts'
+import type { CheckReport } from '../../src/checks/judge/outcome.ts'
 import { folderWith } from '../dev/folder.ts'
 import { environment, json, program, quorate, upUntouched } from '../dev/program.ts'
+import { openTerminal } from '../tools/terminal.ts'
 
 const listRefused = async (): Promise<readonly string[]> => {
   const { labs } = (await json(['check', 'memcached'], 1)) as unknown as CheckReport

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { getPassedSetupsFile } from '../../src/lab/store/passed-setups.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { getPassedSetupsFile } from '../../src/progress/store/passed-setups.ts'
 import { begin, json, on, quorate, testHome, testPrefix, upUntouched, withControllers } from '../dev/program.ts'
 
 interface Snapshots {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isOverloadedBetween, rankPrograms } from '../../src/engine/host-load.ts'
+import { isOverloadedBetween, rankPrograms } from '../../src/engines/host-load.ts'
 
 const before = { total: 0, idle: 0, containers: new Map([['controller', 5000]]) }
 

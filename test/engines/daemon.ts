@@ -9,8 +9,8 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
 import { execa } from 'execa'
-import { codeNames, type Release } from '../../src/common/release.ts'
-import type { DaemonKind } from '../../src/engine/lxd/daemon.ts'
+import { codeNames, type Release } from '../../src/base/release.ts'
+import type { DaemonKind } from '../../src/engines/lxd/daemon.ts'
 import { debianCache, need, runScript, sourcesOf } from '../dev/debian.ts'
 
 export interface DaemonPackage {

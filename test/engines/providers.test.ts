@@ -2,9 +2,9 @@
 
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import type { NodeName } from '../../src/common/topology.ts'
-import type { MachineState } from '../../src/engine/engine.ts'
-import type { Hypervisor } from '../../src/engine/vagrant/hypervisor.ts'
+import type { NodeName } from '../../src/base/topology.ts'
+import type { MachineState } from '../../src/engines/engine.ts'
+import type { Hypervisor } from '../../src/engines/vagrant/hypervisor.ts'
 import { startLibvirt, startVirtualBox, type TinyLab, tinyNodes } from './providers/tiny-labs.ts'
 
 const actions = ['start', 'pause', 'power off', 'save', 'restore', 'delete', 'drop memory', 'restart service'] as const

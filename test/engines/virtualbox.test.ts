@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterEach, expect, it } from 'vitest'
-import type { RunProgram } from '../../src/process/run.ts'
+import type { RunProgram } from '../../src/base/programs/run.ts'
 import { fileOfScene, scenes } from '../engine/vagrant/virtualbox-scenes.ts'
 import { machineName, startVirtualBox, type TinyLab } from './providers/tiny-labs.ts'
 

@@ -1,13 +1,13 @@
 // Findings as tests write and read them.
 
-import { type Finding, formatWithContext } from '../../src/check/finding.ts'
-import type { NodeName } from '../../src/common/topology.ts'
-import { toFinding } from '../../src/compare/differences.ts'
-import { isSetupPlace } from '../../src/compare/rank.ts'
-import { addDecidedFacts, type Failed } from '../../src/compare/relevance.ts'
-import { chooseLookCommand } from '../../src/failure/commands.ts'
-import { type QuotedLine, quoteFinding } from '../../src/failure/quotations.ts'
-import { listRankedFindings, selectFindings } from '../../src/failure/selection.ts'
+import type { NodeName } from '../../src/base/topology.ts'
+import { toFinding } from '../../src/checks/causes/differences.ts'
+import { isSetupPlace } from '../../src/checks/causes/rank.ts'
+import { addDecidedFacts, type Failed } from '../../src/checks/causes/relevance.ts'
+import { type Finding, formatWithContext } from '../../src/checks/judge/finding.ts'
+import { chooseLookCommand } from '../../src/checks/wording/commands.ts'
+import { type QuotedLine, quoteFinding } from '../../src/checks/wording/quotations.ts'
+import { listRankedFindings, selectFindings } from '../../src/checks/wording/selection.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
 const at = (node: NodeName, place: string, ...texts: readonly string[]) => ({

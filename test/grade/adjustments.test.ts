@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { QuorateError } from '../../src/common/errors.ts'
-import { findAllowance } from '../../src/grade/gradebook/adjustments.ts'
-import { parseAdjustments, requireNoProblems } from '../../src/grade/gradebook/adjustments-file.ts'
+import { QuorateError } from '../../src/base/errors.ts'
+import { findAllowance } from '../../src/grading/gradebook/adjustments.ts'
+import { parseAdjustments, requireNoProblems } from '../../src/grading/gradebook/adjustments-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
 const parse = (text: string) =>

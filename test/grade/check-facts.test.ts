@@ -1,19 +1,19 @@
 import { describe, expect, it, vi } from 'vitest'
-import { type HostService, hostPorts, hostServices } from '../../src/common/topology.ts'
+import { type HostService, hostPorts, hostServices } from '../../src/base/topology.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { checkFacts, type FactOptions } from '../../src/grade/hand-in/check-facts.ts'
+import { checkFacts, type FactOptions } from '../../src/grading/hand-in/check-facts.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { createManifest, getTestbedIdentity } from '../../src/lab/store/manifest.ts'
-import type { Testbed } from '../../src/lab/store/testbed.ts'
+import { createManifest, getTestbedIdentity } from '../../src/progress/store/manifest.ts'
+import type { Testbed } from '../../src/progress/store/testbed.ts'
 import { Machines } from '../lab/refusing.ts'
 
 const { labs } = await loadCourse('labs')
 const check = vi.hoisted(() => vi.fn())
-vi.mock('../../src/lab/checking/checker.ts', () => ({ openChecker: () => ({ check, close() {} }) }))
-vi.mock('../../src/lab/explaining/differences.ts', () => ({ openDifferenceFinder: () => ({ explain: Object }) }))
-vi.mock('../../src/lab/explaining/second-look.ts', () => ({ takeSecondLook: (...given: unknown[]) => given[3] }))
-vi.mock('../../src/runtime/pause.ts', () => ({ pause() {} }))
+vi.mock('../../src/testbed/checking/checker.ts', () => ({ openChecker: () => ({ check, close() {} }) }))
+vi.mock('../../src/testbed/explaining/differences.ts', () => ({ openDifferenceFinder: () => ({ explain: Object }) }))
+vi.mock('../../src/testbed/explaining/second-look.ts', () => ({ takeSecondLook: (...given: unknown[]) => given[3] }))
+vi.mock('../../src/base/pause.ts', () => ({ pause() {} }))
 
 const tryWith = (points: number, outcome: string, endsServices = false, id = 'ntp.synchronised') => ({
   points,

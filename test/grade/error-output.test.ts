@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
-import { toFinding } from '../../src/compare/differences.ts'
-import { addSubmittedErrorOutput, collectErrorEntries } from '../../src/grade/submission/error-output.ts'
-import { submissionSchema } from '../../src/grade/submission/submission.ts'
+import { toFinding } from '../../src/checks/causes/differences.ts'
+import type { CheckReport, CheckResult } from '../../src/checks/judge/outcome.ts'
+import { addSubmittedErrorOutput, collectErrorEntries } from '../../src/grading/submission/error-output.ts'
+import { submissionSchema } from '../../src/grading/submission/submission.ts'
 import { logs } from '../failure/plain.ts'
 
 const reportOf = (more: Partial<CheckResult>): CheckReport => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { narrowCourseToExam } from '../../src/course/grading/exam.ts'
-import { listExamLines, listHomeworkLines } from '../../src/lab/store/attempts.ts'
-import type { JournalEvent, JournalLine } from '../../src/lab/store/journal.ts'
-import { upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
+import { listExamLines, listHomeworkLines } from '../../src/progress/journal/attempts.ts'
+import type { JournalEvent, JournalLine } from '../../src/progress/journal/journal.ts'
+import { upgradeJournal } from '../../src/progress/journal/upgrade-journal.ts'
 import { courseOf, gradeLabs, lab, reportWith } from './lab.ts'
 
 const at = (minute: number): string => new Date(Date.UTC(2027, 2, 1, 9, minute)).toISOString()

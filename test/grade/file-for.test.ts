@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { findSubmissionFiles } from '../../src/grade/submission/file-for.ts'
+import { findSubmissionFiles } from '../../src/grading/submission/file-for.ts'
 import { folderWith } from '../dev/folder.ts'
 
 it('a new submission replaces no file, and gets the number after the highest', async () => {

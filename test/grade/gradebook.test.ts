@@ -1,26 +1,26 @@
 import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type ComparedSubmission, compareSubmissions } from '../../src/grade/gradebook/compare.ts'
+import { type ComparedSubmission, compareSubmissions } from '../../src/grading/gradebook/compare.ts'
 import {
   formatGradebookCsv,
   type Gradebook,
   buildGradebook as gradebookIn
-} from '../../src/grade/gradebook/gradebook.ts'
-import type { SubmissionResult } from '../../src/grade/gradebook/intake.ts'
-import { createStudentFinder, type Enrolled, parseRoster } from '../../src/grade/gradebook/roster.ts'
+} from '../../src/grading/gradebook/gradebook.ts'
+import type { SubmissionResult } from '../../src/grading/gradebook/intake.ts'
+import { createStudentFinder, type Enrolled, parseRoster } from '../../src/grading/gradebook/roster.ts'
 import {
   buildMoodleImport,
   fillBrightspace,
   fillCanvas,
   fillMoodleWorksheet
-} from '../../src/grade/platforms/platforms.ts'
-import { findMedian, renderClassPage } from '../../src/grade/report/class-page.ts'
-import type { Regraded } from '../../src/grade/scoring/regrade.ts'
-import { formatTableFile, parseTable, type TableFile } from '../../src/grade/table/table-file.ts'
+} from '../../src/grading/platforms/platforms.ts'
+import { findMedian, renderClassPage } from '../../src/grading/report/class-page.ts'
+import type { Regraded } from '../../src/grading/scoring/regrade.ts'
+import { formatTableFile, parseTable, type TableFile } from '../../src/grading/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { Credit } from '../../src/score/grade.ts'
-import { listTitledParts } from '../../src/score/parts.ts'
+import type { Credit } from '../../src/progress/score/grade.ts'
+import { listTitledParts } from '../../src/progress/score/parts.ts'
 import { honest, ownGradingContext, regraded } from './handed-in.ts'
 import { partOf } from './lab.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { describeLateness } from '../../src/cli/grading/platform-tables.ts'
-import { parseTable } from '../../src/grade/table/table-file.ts'
+import { parseTable } from '../../src/grading/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
 const notesOn = (status: string, column = 'Status'): readonly string[] =>

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { QuorateError } from '../../src/common/errors.ts'
-import { type MaximumEvidence, readMaximum } from '../../src/grade/platforms/maximum.ts'
-import { findDecimalSign } from '../../src/grade/table/numbers.ts'
+import { QuorateError } from '../../src/base/errors.ts'
+import { type MaximumEvidence, readMaximum } from '../../src/grading/platforms/maximum.ts'
+import { findDecimalSign } from '../../src/grading/table/numbers.ts'
 
 /** Reads a maximum. The result is its value, or the code of the refusal. */
 const read = (text: string, evidence: Partial<MaximumEvidence> = {}): number | string => {

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { selectParts } from '../../src/course/grading/parts.ts'
-import { describeOpenPoints } from '../../src/grade/hand-in/open-points.ts'
+import { describeOpenPoints } from '../../src/grading/hand-in/open-points.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { appendJournal } from '../../src/lab/store/journal.ts'
-import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
+import { appendJournal } from '../../src/progress/journal/journal.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { openStudy, requireCourseLab } from '../../src/progress/study/study.ts'
 
 it('before a hand-in, each missing point is either open or was given away to the reference solution', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'open-points-'))

@@ -2,9 +2,9 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Interrupted } from '../../src/common/errors.ts'
-import { gradeFilesInPool } from '../../src/grade/gradebook/pool.ts'
-import { packSubmission } from '../../src/grade/submission/seal.ts'
+import { Interrupted } from '../../src/base/errors.ts'
+import { gradeFilesInPool } from '../../src/grading/gradebook/pool.ts'
+import { packSubmission } from '../../src/grading/submission/seal.ts'
 import { honest, newKey } from './handed-in.ts'
 
 const sealed = packSubmission(await honest('s-1'), newKey())

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import iconv from 'iconv-lite'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { createStudentFinder, createStudentGuesser, parseRoster } from '../../src/grade/gradebook/roster.ts'
-import { parseTable, readTable, readTables } from '../../src/grade/table/table-file.ts'
+import { createStudentFinder, createStudentGuesser, parseRoster } from '../../src/grading/gradebook/roster.ts'
+import { parseTable, readTable, readTables } from '../../src/grading/table/table-file.ts'
 import { workbookOf } from './workbook.ts'
 
 const read = (content: string | Uint8Array, named?: string) =>

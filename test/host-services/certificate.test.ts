@@ -3,7 +3,7 @@ import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type CertificatePaths, ensureCertificate } from '../../src/host-services/certificate.ts'
+import { type CertificatePaths, ensureCertificate } from '../../src/testbed/host-services/servers/certificate.ts'
 
 const address = '10.80.0.1'
 

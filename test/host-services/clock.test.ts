@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createFineClock, systemSources } from '../../src/host-services/clock.ts'
+import { createFineClock, systemSources } from '../../src/testbed/host-services/servers/clock.ts'
 
 /** A machine whose true time runs on by itself, a little with every look. */
 const machine = (start: number) => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { encodeResponse, encodeTimestamp, parseRequest } from '../../src/host-services/ntp.ts'
+import { encodeResponse, encodeTimestamp, parseRequest } from '../../src/testbed/host-services/servers/ntp.ts'
 
 /** A client's packet as chrony 4.3 sends it: version 4, mode 3, poll 6, a transmit timestamp and nothing else. */
 const request = (changes: Readonly<Record<number, number>> = {}, length = 48): Buffer => {

@@ -2,10 +2,17 @@ import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { listenForPages } from '../../src/host-services/pager-server.ts'
-import { applyRing, isOpen, maxPages, type Pager, readRings, silentPager } from '../../src/host-services/pages.ts'
-import { listEventsBetween } from '../../src/lab/live/live-events.ts'
-import { noSnapshot } from '../../src/lab/live/live-snapshot.ts'
+import { listenForPages } from '../../src/testbed/host-services/servers/pager-server.ts'
+import {
+  applyRing,
+  isOpen,
+  maxPages,
+  type Pager,
+  readRings,
+  silentPager
+} from '../../src/testbed/host-services/servers/pages.ts'
+import { listEventsBetween } from '../../src/testbed/live/live-events.ts'
+import { noSnapshot } from '../../src/testbed/live/live-snapshot.ts'
 
 const pagerAfter = (...bodies: readonly string[]): Pager =>
   bodies.reduce((pager, body, at) => {

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { createPower, type Power, resetTypes } from '../../src/host-services/power.ts'
+import { createPower, type Power, resetTypes } from '../../src/testbed/host-services/servers/power.ts'
 import { Switches } from './switches.ts'
 
 let switches: Switches

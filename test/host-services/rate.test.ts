@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createRateLimiter } from '../../src/host-services/rate.ts'
+import { createRateLimiter } from '../../src/testbed/host-services/servers/rate.ts'
 
 describe('the rate limiter', () => {
   it('allows a burst, then a number of requests per second, and a new burst after a pause', () => {

@@ -1,9 +1,13 @@
 import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { nodeNames } from '../../src/common/topology.ts'
-import { createPower, resetTypes } from '../../src/host-services/power.ts'
-import { answerRedfish, type RedfishRequest, type RedfishResponse } from '../../src/host-services/redfish.ts'
+import { nodeNames } from '../../src/base/topology.ts'
+import { createPower, resetTypes } from '../../src/testbed/host-services/servers/power.ts'
+import {
+  answerRedfish,
+  type RedfishRequest,
+  type RedfishResponse
+} from '../../src/testbed/host-services/servers/redfish.ts'
 import { Switches } from './switches.ts'
 
 let switches: Switches

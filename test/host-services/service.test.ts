@@ -1,7 +1,7 @@
 import { createServer } from 'node:net'
 import { describe, expect, it } from 'vitest'
-import { keepListening, type Listener, type ServiceState } from '../../src/host-services/service.ts'
-import { listenForTime } from '../../src/host-services/time-server.ts'
+import { keepListening, type Listener, type ServiceState } from '../../src/testbed/host-services/servers/service.ts'
+import { listenForTime } from '../../src/testbed/host-services/servers/time-server.ts'
 
 const failing = (code: string): Promise<Listener> => Promise.reject(Object.assign(new Error(code), { code }))
 

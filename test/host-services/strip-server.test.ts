@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createOutlets, type Outlets } from '../../src/host-services/outlets.ts'
-import { createPower } from '../../src/host-services/power.ts'
-import type { Listener } from '../../src/host-services/service.ts'
-import { listenForOutlets } from '../../src/host-services/strip-server.ts'
+import { createOutlets, type Outlets } from '../../src/testbed/host-services/servers/outlets.ts'
+import { createPower } from '../../src/testbed/host-services/servers/power.ts'
+import type { Listener } from '../../src/testbed/host-services/servers/service.ts'
+import { listenForOutlets } from '../../src/testbed/host-services/servers/strip-server.ts'
 import { Switches } from './switches.ts'
 
 /** A loopback address for this run: others may run these tests at the same time. */

@@ -1,7 +1,12 @@
-import { environmentError } from '../../src/common/errors.ts'
-import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import type { MachineState } from '../../src/engine/engine.ts'
-import type { PowerAction, PowerOptions, Switchable, TestbedOperation } from '../../src/host-services/power.ts'
+import { environmentError } from '../../src/base/errors.ts'
+import { type NodeName, nodeNames } from '../../src/base/topology.ts'
+import type { MachineState } from '../../src/engines/engine.ts'
+import type {
+  PowerAction,
+  PowerOptions,
+  Switchable,
+  TestbedOperation
+} from '../../src/testbed/host-services/servers/power.ts'
 
 /** Three machines with power switches that take as long as they are let, and an engine that may be away. */
 export class Switches implements PowerOptions {

@@ -1,8 +1,8 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { Listener } from '../../src/host-services/service.ts'
-import { listenForTime } from '../../src/host-services/time-server.ts'
+import type { Listener } from '../../src/testbed/host-services/servers/service.ts'
+import { listenForTime } from '../../src/testbed/host-services/servers/time-server.ts'
 
 /** Loopback addresses for this run: others may run these tests at the same time. */
 const host = (number: number): string => `127.${1 + (process.pid % 250)}.7.${number}`

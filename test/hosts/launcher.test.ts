@@ -4,7 +4,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { describe, expect, it } from 'vitest'
-import { rootFolder } from '../../src/common/root.ts'
+import { rootFolder } from '../../src/base/root.ts'
 import { folderWith } from '../dev/folder.ts'
 import { addWindowsNpm, computerWith } from '../vm/computer.ts'
 import { debianRoot, npmPackage } from './parts.ts'
@@ -41,7 +41,7 @@ describe("in WSL's Debian, which has no Node but finds the npm of Windows", () =
     const root = join(folder, 'root')
     await execa('cp', ['-a', await debianRoot('wsl', 'passwd', 'sudo', 'procps'), root])
     await execa('tar', ['-czf', join(root, 'root/quorate.tgz'), '-C', folder, 'package'])
-    writeFileSync(join(root, 'root/lab-host.sh'), readFileSync('src/vm/lab-host.sh'))
+    writeFileSync(join(root, 'root/lab-host.sh'), readFileSync('src/cli/vm/lab-host.sh'))
     const inRoot = `shift; mount -t proc proc "$0/proc"; exec chroot "$0" env -i HOME=/root PATH=/usr/sbin:/usr/bin "$@"`
     const isolated = ['unshare', '--mount', '--pid', '--kill-child', 'sh', '-ec', inRoot, root]
     const { file, environment } = computerWith('wsl', folder, isolated)

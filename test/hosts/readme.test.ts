@@ -1,10 +1,10 @@
 // README on a stock Debian 12 and 13, each with its own kernel and AppArmor, as an ordinary user. Each test goes on where the one before has ended.
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { Release } from '../../src/common/release.ts'
-import { buildTopology, hostPorts } from '../../src/common/topology.ts'
+import type { Release } from '../../src/base/release.ts'
+import { buildTopology, hostPorts } from '../../src/base/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
-import { openTerminal } from '../../src/dev/terminal.ts'
+import { openTerminal } from '../tools/terminal.ts'
 import { newHost, type TestHost, timeout } from './host.ts'
 
 let host: TestHost

@@ -4,7 +4,7 @@ import { cpSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { rootFolder } from '../../src/common/root.ts'
+import { rootFolder } from '../../src/base/root.ts'
 import { findNodePackage } from '../../src/launch/node-version.js'
 import { debianCache } from '../dev/debian.ts'
 import { quorate } from '../dev/program.ts'

@@ -3,7 +3,7 @@ import { en } from '../../src/i18n/en/index.ts'
 import { chooseLocale } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/locales.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { getProbe, probeIds } from '../../src/probe/registry.ts'
+import { getProbe, probeIds } from '../../src/probes/registry.ts'
 
 /** A parameter object that has whatever is asked of it, as text. */
 const anything: unknown = new Proxy(() => anything, {

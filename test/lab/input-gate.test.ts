@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { InputGate } from '../../src/lab/connection/input-gate.ts'
+import { InputGate } from '../../src/testbed/connection/input-gate.ts'
 
 it('keys wait until all work has ended, also by a failure, and keep their order', async () => {
   const [gate, sent] = [new InputGate(), [] as string[]]

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
-import { listHomeworkLines } from '../../src/lab/store/attempts.ts'
-import type { JournalEvent } from '../../src/lab/store/journal.ts'
-import { upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
-import { listSolvedTasks } from '../../src/score/solved.ts'
+import { listHomeworkLines } from '../../src/progress/journal/attempts.ts'
+import type { JournalEvent } from '../../src/progress/journal/journal.ts'
+import { upgradeJournal } from '../../src/progress/journal/upgrade-journal.ts'
+import { listSolvedTasks } from '../../src/progress/score/solved.ts'
+import { buildTimeline } from '../../src/progress/snapshots/timeline.ts'
 import { checkedLine, gradeLabs, type LabWork, line } from '../grade/lab.ts'
 
 const { at, previous: _, ...checked } = checkedLine(0, 'running', 'enabled', 'joined')

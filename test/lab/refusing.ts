@@ -1,6 +1,6 @@
-import { environmentError } from '../../src/common/errors.ts'
-import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import type { Controllers, MachineState, TestbedIdentity } from '../../src/engine/engine.ts'
+import { environmentError } from '../../src/base/errors.ts'
+import { type NodeName, nodeNames } from '../../src/base/topology.ts'
+import type { Controllers, MachineState, TestbedIdentity } from '../../src/engines/engine.ts'
 
 /**
  * Machines that can be made to refuse at any step. Killing Quorate or the engine is tested end to end with

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { openTerminal } from '../../src/dev/terminal.ts'
+import { openTerminal } from '../tools/terminal.ts'
 
 const timeout = 20_000
 const moduleOf = (name: string): string => JSON.stringify(pathToFileURL(`src/launch/${name}.js`).href)

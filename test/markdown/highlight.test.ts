@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { loadHighlight } from '../../src/markdown/code-colors.ts'
-import { renderMarkdown } from '../../src/markdown/render.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
-import { type CodeKind, codeKinds } from '../../src/text/code-kind.ts'
+import { type CodeKind, codeKinds } from '../../src/base/text/code-kind.ts'
+import { loadHighlight } from '../../src/render/markdown/code-colors.ts'
+import { renderMarkdown } from '../../src/render/markdown/render.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import { mixedText } from '../terminal/text.ts'
 
 const inColor = createPaint(true, true)

@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { renderDocument, renderMarkdown } from '../../src/markdown/render.ts'
-import { measureWidth } from '../../src/terminal/cells.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { renderDocument, renderMarkdown } from '../../src/render/markdown/render.ts'
+import { measureWidth } from '../../src/render/terminal/cells.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import { mixedText, solid } from '../terminal/text.ts'
 
 const inColor = createPaint(true, true)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { buildTopology, type NodeName, nodeNames } from '../../src/common/topology.ts'
-import type { KnownFacts, ProbeId } from '../../src/probe/registry.ts'
+import { buildTopology, type NodeName, nodeNames } from '../../src/base/topology.ts'
+import type { KnownFacts, ProbeId } from '../../src/probes/registry.ts'
 import { readRecorded } from './recorded.ts'
 
 /** The addresses in these recordings. */

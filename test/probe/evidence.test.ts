@@ -1,15 +1,15 @@
 // What learners see under `controller1$`, in all recordings of real controllers.
 
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { readLabRecordings } from '../../src/authoring/proofs/recording/replay-lab.ts'
+import { buildTopology } from '../../src/base/topology.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { commandMark, joinOutput, splitSteps } from '../../src/probe/output.ts'
-import { resolveStep } from '../../src/probe/probe.ts'
-import { readOutput } from '../../src/probe/read.ts'
-import { listSections, type NamedSection, nameSection, probeIds } from '../../src/probe/registry.ts'
-import { buildScript, buildSection } from '../../src/probe/script.ts'
-import { getSentText, getShownText } from '../../src/probe/shell.ts'
-import { readLabRecordings } from '../../src/prove/recording/replay-lab.ts'
+import { commandMark, joinOutput, splitSteps } from '../../src/probes/output.ts'
+import { resolveStep } from '../../src/probes/probe.ts'
+import { readOutput } from '../../src/probes/read.ts'
+import { listSections, type NamedSection, nameSection, probeIds } from '../../src/probes/registry.ts'
+import { buildScript, buildSection } from '../../src/probes/script.ts'
+import { getSentText, getShownText } from '../../src/probes/shell.ts'
 
 const node = 'controller1'
 const nonce = 'c'.repeat(32)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { execaSync } from 'execa'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { decodeSetup } from '../../src/probe/setup/setup.ts'
+import { decodeSetup } from '../../src/probes/setup/setup.ts'
 
 const isNamedAfter = (change: (read: string, other: string) => void) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-misplaced-'))
@@ -13,7 +13,7 @@ const isNamedAfter = (change: (read: string, other: string) => void) => {
   writeFileSync(other, 'server lab\n')
   change(read, other)
   utimesSync(read, 1000, 1000)
-  const { stdout } = execaSync('perl', ['src/probe/setup/read-misplaced.pl', `clock ${read} : ${other}`])
+  const { stdout } = execaSync('perl', ['src/probes/setup/read-misplaced.pl', `clock ${read} : ${other}`])
   return decodeSetup(stdout).some(([kind, path]) => kind === 'misplaced' && path === other)
 }
 

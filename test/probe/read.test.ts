@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { splitOutput } from '../../src/probe/output.ts'
-import { makeUnknownFacts, readOutput } from '../../src/probe/read.ts'
-import { type NodeFacts, probeIds } from '../../src/probe/registry.ts'
+import { splitOutput } from '../../src/probes/output.ts'
+import { makeUnknownFacts, readOutput } from '../../src/probes/read.ts'
+import { type NodeFacts, probeIds } from '../../src/probes/registry.ts'
 import { factsOf, nonce, scriptFor, solved, withSection } from './recorded.ts'
 
 const healthy = solved('controller1')

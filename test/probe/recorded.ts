@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { buildTopology, type NodeName, nodeNames, type Topology } from '../../src/common/topology.ts'
-import { readOutput } from '../../src/probe/read.ts'
+import { buildTopology, type NodeName, nodeNames, type Topology } from '../../src/base/topology.ts'
+import { readOutput } from '../../src/probes/read.ts'
 import {
   listSections,
   type NamedSection,
@@ -8,9 +8,9 @@ import {
   nameSection,
   type ProbeId,
   probeIds
-} from '../../src/probe/registry.ts'
-import { buildScript, type ProbeScript } from '../../src/probe/script.ts'
-import { upgradeOutput } from '../../src/probe/upgrade-output.ts'
+} from '../../src/probes/registry.ts'
+import { buildScript, type ProbeScript } from '../../src/probes/script.ts'
+import { upgradeOutput } from '../../src/probes/upgrade-output.ts'
 
 /** The addresses in the recordings. */
 export const topology = buildTopology('10.99')

@@ -7,7 +7,7 @@ import {
   nameSection,
   probeIds,
   probes
-} from '../../src/probe/registry.ts'
+} from '../../src/probes/registry.ts'
 
 describe('the facts', () => {
   it('are found by probe and name, with the section that shows them', () => {

@@ -1,9 +1,9 @@
+import { type Replayed, readLabRecordings } from '../../src/authoring/proofs/recording/replay-lab.ts'
 import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import type { Course, CourseLab } from '../../src/course/course.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
-import { type Replayed, readLabRecordings } from '../../src/prove/recording/replay-lab.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
+import { readRightSetups } from '../../src/testbed/explaining/right-setups.ts'
 
 /** The units that Pacemaker runs in any recording of a lab. Its agent for Galera takes the place of mariadb.service. */
 export const findUnitsOfPacemaker = async (course: Course, lab: CourseLab): Promise<readonly string[]> => {

@@ -1,7 +1,7 @@
 import { it } from 'vitest'
+import { replayLab } from '../../src/authoring/proofs/recording/replay-lab.ts'
+import { listRecordedTargets, selectLabs } from '../../src/authoring/proofs/targets.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { replayLab } from '../../src/prove/recording/replay-lab.ts'
-import { listRecordedTargets, selectLabs } from '../../src/prove/targets.ts'
 import { expectOneScreen } from './one-screen.ts'
 
 const course = await loadCourse('labs')

@@ -1,12 +1,12 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { replayLab } from '../../src/authoring/proofs/recording/replay-lab.ts'
+import { listStatesToProve, type State } from '../../src/authoring/proofs/states.ts'
 import type { Course, CourseLab } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { replayLab } from '../../src/prove/recording/replay-lab.ts'
-import { listStatesToProve, type State } from '../../src/prove/states.ts'
-import type { Paint } from '../../src/terminal/paint.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
+import type { Paint } from '../../src/render/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
 export const plainPage = { messages: en, paint: ((_tone: string, text: string) => text) as Paint }

@@ -1,9 +1,9 @@
 // Lays what a learner has besides one mistake over the description in a recording: harmless edits, and mistakes of other labs.
 
-import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import { matchesPattern } from '../../src/compare/description.ts'
-import { listServices, listSystems } from '../../src/probe/setup/services.ts'
-import type { RawSetup } from '../../src/probe/setup/setup.ts'
+import { type NodeName, nodeNames } from '../../src/base/topology.ts'
+import { matchesPattern } from '../../src/checks/causes/description.ts'
+import { listServices, listSystems } from '../../src/probes/setup/services.ts'
+import type { RawSetup } from '../../src/probes/setup/setup.ts'
 
 export type Setups = Readonly<Record<NodeName, RawSetup>>
 

@@ -1,10 +1,10 @@
+import { getCheckName } from '../../src/authoring/proofs/proofs.ts'
+import type { Replayed } from '../../src/authoring/proofs/recording/replay-lab.ts'
+import { listMistakes } from '../../src/authoring/proofs/states.ts'
+import type { RightSetups } from '../../src/checks/causes/right-setups.ts'
 import { findShownCheck } from '../../src/cli/check/check-screen.ts'
-import type { RightSetups } from '../../src/compare/right-setups.ts'
 import type { CourseLab } from '../../src/course/course.ts'
 import type { Values } from '../../src/course/variables.ts'
-import { getCheckName } from '../../src/prove/proofs.ts'
-import type { Replayed } from '../../src/prove/recording/replay-lab.ts'
-import { listMistakes } from '../../src/prove/states.ts'
 import { rank } from '../failure/plain.ts'
 
 const mostLines = 3

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { readLabRecordings, replayRecording } from '../../src/authoring/proofs/recording/replay-lab.ts'
 import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { getSectionPrefix } from '../../src/probe/registry.ts'
-import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
+import { getSectionPrefix } from '../../src/probes/registry.ts'
 
 const course = await loadCourse('labs')
 const grow = course.labs.find(({ id }) => id === 'grow')!

@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { groupMistakes } from '../../src/authoring/proofs/mistake-groups.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { CheckDefinition } from '../../src/course/schema/check.ts'
 import { labSchema, type MistakeDefinition } from '../../src/course/schema/lab.ts'
-import { groupMistakes } from '../../src/prove/mistake-groups.ts'
 
 const text = { en: 'text', 'zh-CN': '文字' }
 

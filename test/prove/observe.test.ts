@@ -1,14 +1,14 @@
 import { expect, it, vi } from 'vitest'
-import type { LabResult } from '../../src/check/outcome.ts'
-import { buildTopology, defaultPrefix } from '../../src/common/topology.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { checkLab } from '../../src/prove/check-state.ts'
-import { observeState, type ProofContext } from '../../src/prove/observe.ts'
+import { checkLab } from '../../src/authoring/proofs/check-state.ts'
+import { observeState, type ProofContext } from '../../src/authoring/proofs/observe.ts'
+import { buildTopology, defaultPrefix } from '../../src/base/topology.ts'
+import type { LabResult } from '../../src/checks/judge/outcome.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
 import { folderWith } from '../dev/folder.ts'
 import { original } from './copy.ts'
 
-vi.mock('../../src/prove/check-state.ts')
+vi.mock('../../src/authoring/proofs/check-state.ts')
 
 /** The factor of the time limits in each try, on controllers that are now three times slower than a fast machine. */
 const factorsOf = async (slownessAtStart: number, outcome: 'pass' | 'error') => {

@@ -1,14 +1,14 @@
 import { describe, expect, it, vi } from 'vitest'
-import { buildTopology, defaultPrefix } from '../../src/common/topology.ts'
+import { type Observed, observeState, type ProofContext, passesChecks } from '../../src/authoring/proofs/observe.ts'
+import { type Checked, judgeLab } from '../../src/authoring/proofs/proofs.ts'
+import { proveMistakes } from '../../src/authoring/proofs/prove-mistakes.ts'
+import { nameMistakeState, type State } from '../../src/authoring/proofs/states.ts'
+import { buildTopology, defaultPrefix } from '../../src/base/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { type Observed, observeState, type ProofContext, passesChecks } from '../../src/prove/observe.ts'
-import { type Checked, judgeLab } from '../../src/prove/proofs.ts'
-import { proveMistakes } from '../../src/prove/prove-mistakes.ts'
-import { nameMistakeState, type State } from '../../src/prove/states.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
 import { original, replay } from './copy.ts'
 
-vi.mock('../../src/prove/observe.ts')
+vi.mock('../../src/authoring/proofs/observe.ts')
 
 const values = drawValues(original.file.variables, 'seed', buildTopology(defaultPrefix))
 const lab = requireCourseLab(original, 'lab-tour')

@@ -1,4 +1,4 @@
-import { policies, type Settings } from '../../src/quorum-model/rules.ts'
+import { policies, type Settings } from '../../src/course/quorum-model/rules.ts'
 
 /** A fault hits controller1, which has the VIP. `dead-bmc` is a cut of a controller whose BMC does not answer. */
 export interface RealCase extends Pick<Settings, 'policy' | 'fencing'> {

@@ -10,7 +10,7 @@ import {
   type Moment,
   playFault,
   type World
-} from '../../src/quorum-model/rules.ts'
+} from '../../src/course/quorum-model/rules.ts'
 import { cases, fileOf, type RealCase, type RealEvent } from './cases.ts'
 
 /** A call of a BMC cannot be seen from outside, and each controller counts for itself. */

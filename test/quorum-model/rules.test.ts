@@ -1,9 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { loadMessages } from '../../src/i18n/locale.ts'
-import { drawPicture } from '../../src/picture/picture.ts'
-import { describeMoment, toPicture } from '../../src/quorum-model/describe.ts'
-import { beginPlay, buildMenu, moveInTime, type Play } from '../../src/quorum-model/play.ts'
+import { describeMoment, toPicture } from '../../src/course/quorum-model/describe.ts'
+import { beginPlay, buildMenu, moveInTime, type Play } from '../../src/course/quorum-model/play.ts'
 import {
   countMajority,
   createWorld,
@@ -13,9 +11,11 @@ import {
   playFault,
   policies,
   type Settings
-} from '../../src/quorum-model/rules.ts'
-import { measureWidth } from '../../src/terminal/cells.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+} from '../../src/course/quorum-model/rules.ts'
+import { loadMessages } from '../../src/i18n/locale.ts'
+import { drawPicture } from '../../src/render/picture/picture.ts'
+import { measureWidth } from '../../src/render/terminal/cells.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 
 const [en, zh] = [await loadMessages('en'), await loadMessages('zh-CN')]
 const runs = { seed: 109, numRuns: 300 }

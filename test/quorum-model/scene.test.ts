@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { lintScenes } from '../../src/course/lint/lint-markers.ts'
-import { isGoalReached } from '../../src/quorum-model/goal.ts'
-import { applyFault, createWorld, playFault } from '../../src/quorum-model/rules.ts'
-import { findScene, sceneLine } from '../../src/quorum-model/scene.ts'
+import { isGoalReached } from '../../src/course/quorum-model/goal.ts'
+import { applyFault, createWorld, playFault } from '../../src/course/quorum-model/rules.ts'
+import { findScene, sceneLine } from '../../src/course/quorum-model/scene.ts'
 import { key, Window } from '../tui/window.ts'
 
 describe('a scene', () => {

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { programFile } from '../../src/dev/program.ts'
+import { programFile } from '../tools/program.ts'
 
-const module = JSON.stringify(new URL('../../src/runtime/garbage.ts', import.meta.url).href)
+const module = JSON.stringify(new URL('../../src/base/own-process/garbage.ts', import.meta.url).href)
 
 /** Leaves V8 with functions still to compile, and with more in its heap than it allows until the next collection. */
 const busyWithFullHeap = `

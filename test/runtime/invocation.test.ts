@@ -2,11 +2,11 @@ import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { findInvocation } from '../../src/base/own-process/invocation.ts'
 import { commands } from '../../src/cli/commands.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { typeable, withEngine, withInvocation } from '../../src/i18n/invocation.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { findInvocation } from '../../src/runtime/invocation.ts'
 
 let folder: string
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { isSameBoot } from '../../src/lab/host-services/interruptions.ts'
-import { watchSleep } from '../../src/runtime/sleep.ts'
+import { watchSleep } from '../../src/base/own-process/sleep.ts'
+import { isSameBoot } from '../../src/testbed/host-services/interruptions.ts'
 
 it('a sleep is noticed also where the monotonic clock counts it, as on Windows and macOS', () => {
   vi.useFakeTimers()

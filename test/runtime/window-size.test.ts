@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { getWindowSize } from '../../src/runtime/window-size.ts'
+import { getWindowSize } from '../../src/base/own-process/window-size.ts'
 
 describe('the size of a window', () => {
   it.each([

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import type { Outcome } from '../../src/check/outcome.ts'
+import type { Outcome } from '../../src/checks/judge/outcome.ts'
 import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import { findLabToResumeForFree } from '../../src/lab/study/resume.ts'
-import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { findEarnedTasks } from '../../src/score/earned.ts'
+import type { JournalLine } from '../../src/progress/journal/journal-line.ts'
+import { findEarnedTasks } from '../../src/progress/score/earned.ts'
+import { findLabToResumeForFree } from '../../src/progress/study/resume.ts'
+import { requireCourseLab } from '../../src/progress/study/study.ts'
 
 const course = await loadCourse('labs')
 const galera = requireCourseLab(course, 'galera')

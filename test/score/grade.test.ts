@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { outcomes } from '../../src/check/outcome.ts'
+import { outcomes } from '../../src/checks/judge/outcome.ts'
 import type { Grading } from '../../src/course/schema/course.ts'
-import type { JournalLine } from '../../src/lab/store/journal.ts'
-import type { Grade } from '../../src/score/grade.ts'
+import type { JournalLine } from '../../src/progress/journal/journal.ts'
+import type { Grade } from '../../src/progress/score/grade.ts'
 import { inExam } from '../course/with-grading.ts'
 import { checkedLine, courseOf, gradeLabs, type LabWork, lab, line, reportWith } from '../grade/lab.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Outcome } from '../../src/check/outcome.ts'
+import type { Outcome } from '../../src/checks/judge/outcome.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import type { JournalLine } from '../../src/lab/store/journal.ts'
-import { computeProgress } from '../../src/score/progress.ts'
+import type { JournalLine } from '../../src/progress/journal/journal.ts'
+import { computeProgress } from '../../src/progress/score/progress.ts'
 
 const { labs } = await loadCourse('test/fixtures/courses/experiments')
 const [heals] = labs

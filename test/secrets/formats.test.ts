@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { commandMark } from '../../src/probe/output.ts'
-import { maskOutput, readOutput } from '../../src/probe/read.ts'
-import { listSections, nameSection, probeIds } from '../../src/probe/registry.ts'
-import { maskKeepalived, maskOsloFiles } from '../../src/secrets/formats.ts'
+import { maskKeepalived, maskOsloFiles } from '../../src/base/secrets/formats.ts'
+import { commandMark } from '../../src/probes/output.ts'
+import { maskOutput, readOutput } from '../../src/probes/read.ts'
+import { listSections, nameSection, probeIds } from '../../src/probes/registry.ts'
 import { nonce, topology } from '../probe/recorded.ts'
 
 const script = { sections: listSections(probeIds), context: { node: 'controller1', topology }, nonce } as const

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { redact } from '../../src/secrets/redact.ts'
+import { redact } from '../../src/base/secrets/redact.ts'
 
 const variables = { dbPassword: { kind: 'password', length: 16 }, vipName: { kind: 'choice', of: ['a', 'b'] } } as const
 const values = { dbPassword: 'kT9xQ2mWvB7cRzPa', bmcPassword: 'bM5bM5bM5bM5bM5b', vipName: 'a' }

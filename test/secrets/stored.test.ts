@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../src/common/topology.ts'
+import { redactCommand, redactRun } from '../../src/base/secrets/stored.ts'
+import { buildTopology } from '../../src/base/topology.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { findKnownWords } from '../../src/course/vocabulary.ts'
-import { redactCommand, redactRun } from '../../src/secrets/stored.ts'
 import { original } from '../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))

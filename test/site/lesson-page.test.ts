@@ -1,8 +1,8 @@
 import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { renderLessonPage } from '../../src/authoring/site/lesson-page.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { renderLessonPage } from '../../src/site/lesson-page.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 

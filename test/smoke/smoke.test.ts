@@ -3,12 +3,12 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { CheckReport } from '../../src/check/outcome.ts'
-import { openTerminal } from '../../src/dev/terminal.ts'
-import { getSparePath } from '../../src/lab/store/files.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import type { CheckReport } from '../../src/checks/judge/outcome.ts'
+import { getSparePath } from '../../src/progress/store/files.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { environment, json, on, program, quorate, testPrefix } from '../dev/program.ts'
+import { openTerminal } from '../tools/terminal.ts'
 
 const checks = async (exitCode: number) =>
   ((await json(['check', 'memcached'], exitCode)) as unknown as CheckReport).labs.flatMap((lab) => lab.checks)

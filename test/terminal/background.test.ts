@@ -1,8 +1,8 @@
 import { PassThrough } from 'node:stream'
 import type { ReadStream } from 'node:tty'
 import { describe, expect, it } from 'vitest'
-import { askBackground, parseColorFgBg, removeAnswers } from '../../src/terminal/background.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { askBackground, parseColorFgBg, removeAnswers } from '../../src/render/terminal/background.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 
 /** A terminal that answers what it is asked with the given input. */
 const terminalThat = (answer: string | undefined) => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cutText, fitExactly, fitText, measureWidth, splitCells } from '../../src/terminal/cells.ts'
+import { cutText, fitExactly, fitText, measureWidth, splitCells } from '../../src/render/terminal/cells.ts'
 import { mixedText } from './text.ts'
 
 describe('the cells of a text', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createLink, formatLink, showsLinks } from '../../src/terminal/link.ts'
+import { createLink, formatLink, showsLinks } from '../../src/render/terminal/link.ts'
 
 describe('a link', () => {
   it('leads to the web or to a mailbox, and nowhere else', () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type MouseAct, MouseReader } from '../../src/terminal/mouse.ts'
+import { type MouseAct, MouseReader } from '../../src/render/terminal/mouse.ts'
 
 /** The keys and mouse events in pieces that arrive one after the other. */
 const readAll = (pieces: readonly string[]): { keys: string; acts: readonly MouseAct[] } => {

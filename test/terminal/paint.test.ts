@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createPaint, supportsUnicode, toAscii } from '../../src/terminal/paint.ts'
+import { createPaint, supportsUnicode, toAscii } from '../../src/render/terminal/paint.ts'
 
 describe('painting text for a terminal', () => {
   it('adds nothing where there is no colour', () => {

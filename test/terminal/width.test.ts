@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
-import { measureWidth } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/render/terminal/cells.ts'
 import { mixedText } from './text.ts'
 
 describe('the width of text in a terminal', () => {

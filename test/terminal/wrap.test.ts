@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { measureWidth } from '../../src/terminal/cells.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { measureWidth } from '../../src/render/terminal/cells.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
 import {
   getRowText,
   getRowWidth,
@@ -10,7 +10,7 @@ import {
   type Span,
   wrapSpans,
   wrapText
-} from '../../src/terminal/wrap.ts'
+} from '../../src/render/terminal/wrap.ts'
 import { mixedText, solid } from './text.ts'
 
 const plain = (text: string): readonly Span[] => [{ text, tones: [] }]

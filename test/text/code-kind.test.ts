@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { nodeNames } from '../../src/common/topology.ts'
-import { parseCodeInfo } from '../../src/text/code-kind.ts'
+import { parseCodeInfo } from '../../src/base/text/code-kind.ts'
+import { nodeNames } from '../../src/base/topology.ts'
 
 it('a block of code says its kind, and the controllers of its commands', () => {
   expect(parseCodeInfo('output')).toEqual({ kind: 'output', machines: [] })

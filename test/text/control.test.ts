@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { stripControl } from '../../src/text/control.ts'
+import { stripControl } from '../../src/base/text/control.ts'
 
 const esc = '\u001b'
 

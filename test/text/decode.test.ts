@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import iconv from 'iconv-lite'
 import { describe, expect, it } from 'vitest'
-import { decodeText } from '../../src/text/decode.ts'
+import { decodeText } from '../../src/base/text/decode.ts'
 
 describe('the text of a file', () => {
   it('is never misread in UTF-8, whatever it begins with or claims to be', async () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nowhere } from '../../src/lab/store/places.ts'
+import { nowhere } from '../../src/progress/store/places.ts'
 import {
   type AppAction,
   type AppState,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { isExperiment, listFactChecks } from '../../src/course/course.ts'
-import type { Home } from '../../src/lab/store/home.ts'
-import { appendJournal } from '../../src/lab/store/journal.ts'
-import { openStudy } from '../../src/lab/study/study.ts'
+import { appendJournal } from '../../src/progress/journal/journal.ts'
+import type { Home } from '../../src/progress/store/home.ts'
+import { openStudy } from '../../src/progress/study/study.ts'
 import { enterChallenge } from '../challenge/runs.ts'
 import { Window } from './window.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { mouseReports } from '../../src/terminal/mouse.ts'
+import { mouseReports } from '../../src/render/terminal/mouse.ts'
 import { key, Window } from './window.ts'
 
 /** Where the terminal says that the mouse is; rows and columns are counted from 1. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { noSnapshot } from '../../src/lab/live/live-snapshot.ts'
+import { noSnapshot } from '../../src/testbed/live/live-snapshot.ts'
 import { key, Window } from './window.ts'
 
 const withCause = (message: string) => ({ diagnoses: [{ code: 'cause', message }] })

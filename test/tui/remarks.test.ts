@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Remark } from '../../src/check/outcome.ts'
-import { readDismissed } from '../../src/lab/store/remarks.ts'
+import type { Remark } from '../../src/checks/judge/outcome.ts'
+import { readDismissed } from '../../src/progress/store/remarks.ts'
 import { Window } from './window.ts'
 
 const remark = (id: string, line: string): Remark => ({

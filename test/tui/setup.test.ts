@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { environmentError, Interrupted } from '../../src/common/errors.ts'
-import type { Job } from '../../src/common/job.ts'
-import type { DoctorFinding, DoctorFindingId } from '../../src/engine/engine.ts'
-import { planSetup, type Survey } from '../../src/lab/machines/setup-plan.ts'
+import { environmentError, Interrupted } from '../../src/base/errors.ts'
+import type { Job } from '../../src/base/job.ts'
+import type { DoctorFinding, DoctorFindingId } from '../../src/engines/engine.ts'
+import { planSetup, type Survey } from '../../src/testbed/machines/setup-plan.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 const finding = (id: DoctorFindingId, level: DoctorFinding['level'], fixable = false, detail = ''): DoctorFinding => ({

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { callError, environmentError, Interrupted } from '../../src/common/errors.ts'
-import type { Job } from '../../src/common/job.ts'
+import { callError, environmentError, Interrupted } from '../../src/base/errors.ts'
+import type { Job } from '../../src/base/job.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import type { Home } from '../../src/lab/store/home.ts'
-import { appendJournal } from '../../src/lab/store/journal.ts'
-import { createManifest, readManifest, type SavedSnapshot, writeManifest } from '../../src/lab/store/manifest.ts'
-import { writePending } from '../../src/lab/store/pending.ts'
+import { appendJournal } from '../../src/progress/journal/journal.ts'
+import type { Home } from '../../src/progress/store/home.ts'
+import { createManifest, readManifest, type SavedSnapshot, writeManifest } from '../../src/progress/store/manifest.ts'
+import { writePending } from '../../src/progress/store/pending.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }

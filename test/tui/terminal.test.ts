@@ -3,10 +3,10 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { programFile } from '../../src/dev/program.ts'
-import { openTerminal, type Terminal } from '../../src/dev/terminal.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { createManifest, writeManifest } from '../../src/progress/store/manifest.ts'
+import { programFile } from '../tools/program.ts'
+import { openTerminal, type Terminal } from '../tools/terminal.ts'
 
 // The built program in a real terminal, started from a real shell. It needs no controllers.
 

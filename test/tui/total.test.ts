@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import type { Course } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { JournalLine } from '../../src/lab/store/journal.ts'
-import { listTitledParts } from '../../src/score/parts.ts'
-import { sumPresentTotal } from '../../src/score/total.ts'
+import type { JournalLine } from '../../src/progress/journal/journal.ts'
+import { listTitledParts } from '../../src/progress/score/parts.ts'
+import { sumPresentTotal } from '../../src/progress/score/total.ts'
 import { withExam } from '../course/with-grading.ts'
 
 const course = await loadCourse('labs')

@@ -1,8 +1,8 @@
 import type { Locale } from '../../src/i18n/messages.ts'
-import { planSetup, type Survey } from '../../src/lab/machines/setup-plan.ts'
-import type { Home } from '../../src/lab/store/home.ts'
-import { appendJournal } from '../../src/lab/store/journal.ts'
-import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
+import { appendJournal } from '../../src/progress/journal/journal.ts'
+import type { Home } from '../../src/progress/store/home.ts'
+import { createManifest, writeManifest } from '../../src/progress/store/manifest.ts'
+import { planSetup, type Survey } from '../../src/testbed/machines/setup-plan.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { execa } from 'execa'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { readRecordings } from '../../src/drill/run/recordings.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { readRecordings } from '../../src/testbed/drills/recordings.ts'
 import { Learner, report, walkTheWay } from './way.ts'
 
 const virsh = 'virsh --connect qemu:///system'

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { loadVmManager, redirectOutputs, routeCommand } from '../../src/vm/route.ts'
+import { loadVmManager, redirectOutputs, routeCommand } from '../../src/cli/vm/route.ts'
 import { folderWith } from '../dev/folder.ts'
 
 describe('the virtual machine', () => {

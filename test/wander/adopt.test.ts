@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { TestbedManifest } from '../../src/lab/store/manifest.ts'
+import type { TestbedManifest } from '../../src/progress/store/manifest.ts'
 import { newSystemInMemory } from './in-memory.ts'
 import { memory } from './memory.ts'
 import { readScreen, succeed } from './system.ts'

@@ -2,7 +2,9 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { assert, vi } from 'vitest'
-import { finishImport } from '../../src/backup/import.ts'
+import { exitCodeOf, QuorateError } from '../../src/base/errors.ts'
+import { remember } from '../../src/base/remember.ts'
+import { forEachNode } from '../../src/base/topology.ts'
 import { run as challenge, runEnd as endChallenge } from '../../src/cli/commands/challenge.ts'
 import { run as check } from '../../src/cli/commands/check.ts'
 import { run as destroy } from '../../src/cli/commands/destroy.ts'
@@ -18,18 +20,16 @@ import { run as submit } from '../../src/cli/commands/submit.ts'
 import { run as undo } from '../../src/cli/commands/undo.ts'
 import { run as up } from '../../src/cli/commands/up.ts'
 import type { CliContext } from '../../src/cli/context.ts'
-import { exitCodeOf, QuorateError } from '../../src/common/errors.ts'
-import { forEachNode } from '../../src/common/topology.ts'
+import { finishImport } from '../../src/grading/backup/import.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { TestbedContext } from '../../src/lab/machines/session.ts'
-import { bringUpTestbed as createLab } from '../../src/lab/machines/up.ts'
-import { selectCurrentLines } from '../../src/lab/store/attempts.ts'
-import { locateHome } from '../../src/lab/store/home.ts'
-import { markImported } from '../../src/lab/store/imported.ts'
-import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import { readOpenWorkspace } from '../../src/lab/store/manifest.ts'
-import { remember } from '../../src/runtime/remember.ts'
-import { createPaint } from '../../src/terminal/paint.ts'
+import { selectCurrentLines } from '../../src/progress/journal/attempts.ts'
+import { markImported } from '../../src/progress/journal/imported.ts'
+import type { JournalLine } from '../../src/progress/journal/journal-line.ts'
+import { locateHome } from '../../src/progress/store/home.ts'
+import { readOpenWorkspace } from '../../src/progress/store/manifest.ts'
+import { createPaint } from '../../src/render/terminal/paint.ts'
+import type { TestbedContext } from '../../src/testbed/machines/session.ts'
+import { bringUpTestbed as createLab } from '../../src/testbed/machines/up.ts'
 import { beforeChange, memory, type newControllers, newEngine } from './memory.ts'
 import { courseFolder, type Disturbance } from './system.ts'
 
@@ -80,7 +80,7 @@ vi.mock(import('../../src/course/variables.ts'), async (real) => {
   return { ...variables, drawValues: once(variables.drawValues, ([, seed, , exam]) => `${seed} ${exam}`) }
 })
 vi.mock('../../src/cli/output/confirm.ts', () => ({ confirm: async () => !memory.saysNo }))
-vi.mock('../../src/common/out-file.ts', () => ({
+vi.mock('../../src/base/files/out-file.ts', () => ({
   writeOut: write,
   keepEarlierFile: async (path: string) => {
     if (!memory.files.has(path)) return undefined
@@ -90,14 +90,14 @@ vi.mock('../../src/common/out-file.ts', () => ({
   },
   requireWritable: async () => undefined
 }))
-vi.mock('../../src/lab/store/files.ts', async (real) => ({
+vi.mock('../../src/progress/store/files.ts', async (real) => ({
   ...(await real<object>()),
   readJson: async (path: string) => memory.files.get(path),
   writeJson: write,
   createJson: write,
   removeFile: write
 }))
-vi.mock(import('../../src/lab/store/journal.ts'), async (real) => ({
+vi.mock(import('../../src/progress/journal/journal.ts'), async (real) => ({
   ...(await real()),
   readAllLines: () => markImported(home, storedLines()),
   readJournal: async () => selectCurrentLines(await markImported(home, storedLines())),
@@ -114,7 +114,7 @@ vi.mock(import('../../src/lab/store/journal.ts'), async (real) => ({
     memory.files.set(home.journal, [...storedLines(), ...added])
   }
 }))
-vi.mock(import('../../src/lab/store/progress-files.ts'), async (real) => {
+vi.mock(import('../../src/progress/store/progress-files.ts'), async (real) => {
   const module = await real()
   const parse = (name: string, text: string) =>
     name.includes('.jsonl') ? text.match(/.+/g)?.map((line) => JSON.parse(line)) : JSON.parse(text)
@@ -134,13 +134,13 @@ vi.mock(import('../../src/lab/store/progress-files.ts'), async (real) => {
     }
   }
 })
-vi.mock('../../src/lab/machines/addresses.ts', () => ({ claimPrefix: async () => ({ release() {} }) }))
-vi.mock('../../src/lab/machines/notices.ts', () => ({
+vi.mock('../../src/testbed/machines/addresses.ts', () => ({ claimPrefix: async () => ({ release() {} }) }))
+vi.mock('../../src/testbed/machines/notices.ts', () => ({
   listFirewallNotices: async () => [],
   listPortNotices: async () => [],
   waitAfterDown: async () => []
 }))
-vi.mock('../../src/lab/store/lock.ts', () => {
+vi.mock('../../src/progress/store/lock.ts', () => {
   const acquire = async (path: string) => {
     assert(!memory.locks.has(path), 'a command takes a lock twice')
     memory.locks.add(path)
@@ -154,7 +154,7 @@ vi.mock('../../src/lab/store/lock.ts', () => {
     waitForLock: acquire
   }
 })
-vi.mock('../../src/lab/inspect/facts-reader.ts', () => ({
+vi.mock('../../src/testbed/inspect/facts-reader.ts', () => ({
   FactsReader: class {
     slowness = 1
     readonly #controllers
@@ -183,41 +183,41 @@ vi.mock('../../src/lab/inspect/facts-reader.ts', () => ({
     close() {}
   }
 }))
-vi.mock('../../src/runtime/pause.ts', () => ({
+vi.mock('../../src/base/pause.ts', () => ({
   pause: async (milliseconds: number) => {
     memory.now += milliseconds
   }
 }))
-vi.mock('../../src/lab/store/backups.ts', () => ({ snapshotBackups: async () => undefined }))
-vi.mock('../../src/lab/store/activity.ts', () => ({ noteActivity: async () => undefined }))
-vi.mock('../../src/lab/host-services/host-services.ts', () => ({
+vi.mock('../../src/progress/store/backups.ts', () => ({ snapshotBackups: async () => undefined }))
+vi.mock('../../src/progress/store/activity.ts', () => ({ noteActivity: async () => undefined }))
+vi.mock('../../src/testbed/host-services/host-services.ts', () => ({
   ensureHostServices() {},
   requestHostServices() {},
   endServiceProcess() {},
   readHostServices: () => ({})
 }))
-vi.mock('../../src/lab/host-services/own-host.ts', () => ({ openOwnHost() {} }))
-vi.mock('../../src/lab/inspect/speed.ts', () => ({
+vi.mock('../../src/testbed/host-services/own-host.ts', () => ({ openOwnHost() {} }))
+vi.mock('../../src/testbed/inspect/speed.ts', () => ({
   guessSlowness: () => 1,
   readSlowness: async () => 1,
   guessFirstSlowness: (lab: unknown) => lab,
   measureSpeed() {}
 }))
-vi.mock('../../src/engine/host-slowness.ts', () => ({ getHostSlowness: () => 1, isHostOverloaded: () => false }))
+vi.mock('../../src/engines/host-slowness.ts', () => ({ getHostSlowness: () => 1, isHostOverloaded: () => false }))
 vi.mock('../../src/cli/machines/interruptions.ts', () => ({ remarkOnInterruption() {}, remarkOnHandIn() {} }))
-vi.mock('../../src/lab/live/live.ts', () => ({
+vi.mock('../../src/testbed/live/live.ts', () => ({
   LiveCluster: class {
     damage = { request() {} }
     run() {}
   }
 }))
-vi.mock('../../src/lab/explaining/differences.ts', () => ({
+vi.mock('../../src/testbed/explaining/differences.ts', () => ({
   askNode: async () => [],
   openDifferenceFinder: () => ({ explain: async (report: unknown) => report })
 }))
-vi.mock('../../src/lab/explaining/review.ts', () => ({ keepWorkForReview: async () => undefined }))
-vi.mock('../../src/grade/hand-in/submit.ts', () => ({ collectSubmission: async () => ({ journal: '' }) }))
-vi.mock('../../src/grade/submission/seal.ts', async (original) => ({
+vi.mock('../../src/testbed/explaining/review.ts', () => ({ keepWorkForReview: async () => undefined }))
+vi.mock('../../src/grading/hand-in/submit.ts', () => ({ collectSubmission: async () => ({ journal: '' }) }))
+vi.mock('../../src/grading/submission/seal.ts', async (original) => ({
   ...(await original<object>()),
   packSubmission: () => Buffer.from('sealed'),
   unpackSubmission: (file: Buffer) =>

@@ -1,9 +1,9 @@
 // Files, time and controllers in memory, for thousands of sequences. `test/e2e/wander.test.ts` asks the same of real ones.
 
 import { assert } from 'vitest'
-import { environmentError } from '../../src/common/errors.ts'
-import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import type { Controllers, Engine, TestbedIdentity } from '../../src/engine/engine.ts'
+import { environmentError } from '../../src/base/errors.ts'
+import { type NodeName, nodeNames } from '../../src/base/topology.ts'
+import type { Controllers, Engine, TestbedIdentity } from '../../src/engines/engine.ts'
 import { Machines } from '../lab/refusing.ts'
 
 export const memory = {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { assert } from 'vitest'
-import type { TestbedContext } from '../../src/lab/machines/session.ts'
+import type { TestbedContext } from '../../src/testbed/machines/session.ts'
 import type { Ran } from '../dev/program.ts'
 
 export const courseFolder = resolve('test/fixtures/courses/wander')

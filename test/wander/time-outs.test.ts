@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { TestbedManifest } from '../../src/lab/store/manifest.ts'
+import type { TestbedManifest } from '../../src/progress/store/manifest.ts'
 import { newSystemInMemory } from './in-memory.ts'
 import { memory } from './memory.ts'
 
@@ -54,9 +54,9 @@ it('the snapshot of a passed lab does not store the time-out of another lab', as
 
 it("a time-out after a solved task does not make the solution overwrite the learner's next task", async () => {
   // Imported here, after `in-memory.ts` has replaced their modules.
-  const { withTestbed } = await import('../../src/lab/machines/session.ts')
-  const { solveTasks } = await import('../../src/lab/rollback/build-start.ts')
-  const { openStudy, requireCourseLab } = await import('../../src/lab/study/study.ts')
+  const { withTestbed } = await import('../../src/testbed/machines/session.ts')
+  const { solveTasks } = await import('../../src/testbed/rollback/build-start.ts')
+  const { openStudy, requireCourseLab } = await import('../../src/progress/study/study.ts')
   const job = { report: () => undefined, signal: new AbortController().signal }
   const open = await withTestbed(system.context, 'exclusively', job, async (testbed) => testbed)
   const study = await openStudy(open.home, system.context.courseFolder)

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as fc from 'fast-check'
 import { assert } from 'vitest'
-import { readManifest } from '../../src/lab/store/manifest.ts'
+import { readManifest } from '../../src/progress/store/manifest.ts'
 import { type Disk, labs, parseScreen, type System, scripts, succeed, tasks } from './system.ts'
 
 /** The course, the standalone lab `side`, and the build of `cache`. */

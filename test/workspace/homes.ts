@@ -1,6 +1,6 @@
 import { cpSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type Home, locateHome } from '../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 export const released = resolve('test/fixtures/released')

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { mapNodes } from '../../src/common/topology.ts'
+import { mapNodes } from '../../src/base/topology.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { dropFinishedSnapshots, listDeletableSnapshots } from '../../src/lab/snapshots/room.ts'
-import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../src/lab/store/manifest.ts'
+import type { JournalLine } from '../../src/progress/journal/journal-line.ts'
+import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../src/progress/store/manifest.ts'
+import { dropFinishedSnapshots, listDeletableSnapshots } from '../../src/testbed/snapshots/room.ts'
 
 const machines = mapNodes((hostName) => ({ machineId: '', hostName, services: [], health: {} }))
 

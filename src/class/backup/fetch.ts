@@ -1,7 +1,7 @@
 // The progress of the learners is fetched regularly, so that little is lost if a server dies.
 
-import { findHolder } from '../../lab/store/lock.ts'
-import { pause } from '../../runtime/pause.ts'
+import { pause } from '../../base/pause.ts'
+import { findHolder } from '../../progress/store/lock.ts'
 import { getSeatLock } from '../locks.ts'
 import { fetchHome } from '../seats/home-copy.ts'
 import { type ClassMember, locateFetchedDesk } from '../store.ts'

@@ -1,6 +1,6 @@
 // This module writes a periodic command in the languages of cron and systemd.
 
-import { quoteShellWord } from '../../text/shell-word.ts'
+import { quoteShellWord } from '../../base/text/shell-word.ts'
 import { fetchPeriod } from './fetch.ts'
 
 export interface PeriodicCommand {

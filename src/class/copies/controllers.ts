@@ -1,16 +1,14 @@
 // This module reads and copies the controllers of a seat. It changes none, and takes no name from the desk.
 
-import { deskPrefix } from '../../common/desk.ts'
-import type { Release } from '../../common/release.ts'
-import { type NodeName, nodeNames } from '../../common/topology.ts'
-import { ClassEngine } from '../../engine/lxd/class-engine.ts'
-import type { LxdClient } from '../../engine/lxd/client.ts'
-import { readInherited } from '../../engine/lxd/copy.ts'
-import { madeBy, nameInstance } from '../../engine/lxd/names.ts'
-import { removeInstance } from '../../engine/lxd/template.ts'
-import { readHealth } from '../../lab/inspect/health.ts'
-import { withReaders } from '../../lab/snapshots/readiness.ts'
-import type { Home } from '../../lab/store/home.ts'
+import { deskPrefix } from '../../base/desk.ts'
+import type { Release } from '../../base/release.ts'
+import { type NodeName, nodeNames } from '../../base/topology.ts'
+import { ClassEngine } from '../../engines/lxd/class-engine.ts'
+import type { LxdClient } from '../../engines/lxd/client.ts'
+import { readInherited } from '../../engines/lxd/copy.ts'
+import { madeBy, nameInstance } from '../../engines/lxd/names.ts'
+import { removeInstance } from '../../engines/lxd/template.ts'
+import type { Home } from '../../progress/store/home.ts'
 import {
   createManifest,
   getTestbedIdentity,
@@ -18,7 +16,9 @@ import {
   readManifest,
   type SavedMachines,
   type TestbedManifest
-} from '../../lab/store/manifest.ts'
+} from '../../progress/store/manifest.ts'
+import { readHealth } from '../../testbed/inspect/health.ts'
+import { withReaders } from '../../testbed/snapshots/readiness.ts'
 import { maxSlowness } from '../limits.ts'
 import { deskHome } from '../names.ts'
 import type { SeatOnSite } from '../seats/seat.ts'

@@ -1,8 +1,8 @@
 // The lab host of a copy is a container of the instructor, so no learner can change its answers.
 
-import { getServicePaths } from '../../lab/host-services/paths.ts'
-import { parseSpeed, speedScript } from '../../lab/inspect/speed.ts'
-import type { LabHost } from '../../lab/store/testbed.ts'
+import type { LabHost } from '../../progress/store/testbed.ts'
+import { getServicePaths } from '../../testbed/host-services/paths.ts'
+import { parseSpeed, speedScript } from '../../testbed/inspect/speed.ts'
 import { maxSlowness } from '../limits.ts'
 import { deskHome, inside } from '../names.ts'
 import { quorate } from '../seats/scripts.ts'

@@ -2,13 +2,13 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { environmentError, QuorateError, toQuorateError } from '../../common/errors.ts'
+import { environmentError, QuorateError, toQuorateError } from '../../base/errors.ts'
+import { pause } from '../../base/pause.ts'
 import { listFolderNames } from '../../course/load/files.ts'
-import { readJson, writeJson } from '../../lab/store/files.ts'
-import { type Home, locateHome } from '../../lab/store/home.ts'
-import { findHolder } from '../../lab/store/lock.ts'
-import { machinesSchema } from '../../lab/store/manifest.ts'
-import { pause } from '../../runtime/pause.ts'
+import { readJson, writeJson } from '../../progress/store/files.ts'
+import { type Home, locateHome } from '../../progress/store/home.ts'
+import { findHolder } from '../../progress/store/lock.ts'
+import { machinesSchema } from '../../progress/store/manifest.ts'
 import { type ClassMember, getExamLock, locateFetchedHome } from '../store.ts'
 
 const reopeningSchema = z.object({

@@ -1,9 +1,9 @@
 // This module moves a learner between the own seat and the seat of an exam. Both have the same port and bridges, so
 // only one seat runs. Each move can be repeated after an interruption.
 
-import { environmentError, QuorateError } from '../../common/errors.ts'
-import { findAttempts } from '../../lab/store/attempts.ts'
-import { readAllLines, readJournalText } from '../../lab/store/journal.ts'
+import { environmentError, QuorateError } from '../../base/errors.ts'
+import { findAttempts } from '../../progress/journal/attempts.ts'
+import { readAllLines, readJournalText } from '../../progress/journal/journal.ts'
 import { type Building, buildSeat, closeSeat, fetchWork, noteOpening, openSeat } from '../acts.ts'
 import { createCredentials, createId } from '../enrol.ts'
 import { briefDesk, tellTerminals } from '../seats/briefing.ts'

@@ -2,7 +2,7 @@
 
 import { computeExamEnd } from '../../course/grading/exam.ts'
 import type { Exam } from '../../course/schema/course.ts'
-import type { Attempt } from '../../lab/store/attempts.ts'
+import type { Attempt } from '../../progress/journal/attempts.ts'
 import { type ClassAttempt, isSettled, type Reopening } from './attempt.ts'
 
 const minute = 60_000

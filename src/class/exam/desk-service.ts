@@ -1,7 +1,7 @@
 // This service tells the desks of an exam their rules, and fetches their journals.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Briefing } from '../../lab/store/classroom.ts'
+import type { Briefing } from '../../progress/store/classroom.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import { briefDesk, buildBriefing } from '../seats/briefing.ts'
 import { fetchHome } from '../seats/home-copy.ts'

@@ -2,9 +2,9 @@
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { writeOut } from '../../common/out-file.ts'
-import { findSubmissionFiles } from '../../grade/submission/file-for.ts'
-import type { Home } from '../../lab/store/home.ts'
+import { writeOut } from '../../base/files/out-file.ts'
+import { findSubmissionFiles } from '../../grading/submission/file-for.ts'
+import type { Home } from '../../progress/store/home.ts'
 import type { ClassMember } from '../store.ts'
 
 export const getExamGradesFolder = (home: Home, exam: string): string => join(home.folder, 'class', 'exams', exam)

@@ -1,8 +1,8 @@
 // `class exam` renews the time of its lock, so that the room can tell a running command from a suspended command.
 
 import { stat, utimes } from 'node:fs/promises'
-import type { Home } from '../../lab/store/home.ts'
-import { acquireLock, findHolder } from '../../lab/store/lock.ts'
+import type { Home } from '../../progress/store/home.ts'
+import { acquireLock, findHolder } from '../../progress/store/lock.ts'
 import { getExamLock } from '../store.ts'
 
 /** Both times are in milliseconds. */

@@ -1,7 +1,7 @@
 // The desk of an exam has no shell. So its texts advise the key of the UI in place of a command of Quorate.
 
+import { splitSentences } from '../../base/text/sentences.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { splitSentences } from '../../text/sentences.ts'
 
 /** The first pattern that matches the words of a command gives the key. */
 const keysOfCommands: readonly (readonly [command: RegExp, key: string])[] = [

@@ -1,6 +1,6 @@
 // The proctor runs all learners' clocks. It waits for no server or desk, so one learner's trouble affects no other.
 
-import { Interrupted } from '../../common/errors.ts'
+import { Interrupted } from '../../base/errors.ts'
 import type { Exam } from '../../course/schema/course.ts'
 import type { ClassMember } from '../store.ts'
 import type { ClassAttempt } from './attempt.ts'

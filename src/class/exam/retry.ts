@@ -1,4 +1,4 @@
-import { QuorateError } from '../../common/errors.ts'
+import { QuorateError } from '../../base/errors.ts'
 
 /** These milliseconds pass before each further try. Tries are few, as each holds the lock for `class recover`. */
 const pauses = [5000, 30_000, 120_000] as const

@@ -1,7 +1,7 @@
 // This module carries out the proctor's actions on the real seats.
 
-import { Interrupted } from '../../common/errors.ts'
-import { findAttempts } from '../../lab/store/attempts.ts'
+import { Interrupted } from '../../base/errors.ts'
+import { findAttempts } from '../../progress/journal/attempts.ts'
 import type { Room } from '../room/room.ts'
 import { type ClassMember, findSeat, listSeats } from '../store.ts'
 import { Turns } from '../turns.ts'

@@ -7,7 +7,7 @@ import { listExams } from '../../course/grading/exam.ts'
 import { listPartNames } from '../../course/grading/parts.ts'
 import { copyCourse, rewriteYaml } from '../../course/load/copy.ts'
 import { recordingsFolder } from '../../course/load/sources.ts'
-import type { Home } from '../../lab/store/home.ts'
+import type { Home } from '../../progress/store/home.ts'
 
 /** A course needs one lab. This lab takes the place of a course that has only exams. */
 const standIn = { extends: 'built-in', labs: ['concepts'], ungraded: ['concepts'] }

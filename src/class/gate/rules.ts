@@ -2,9 +2,9 @@
 // the few values that it needs (docs/decisions/020-gate.md).
 
 import * as z from 'zod'
-import { keys, madeBy, nameNetworks, poolName } from '../../engine/lxd/names.ts'
-import { buildRecipe } from '../../engine/lxd/template.ts'
-import { sittingKeyPrefix } from '../../lab/snapshots/snapshot-names.ts'
+import { keys, madeBy, nameNetworks, poolName } from '../../engines/lxd/names.ts'
+import { buildRecipe } from '../../engines/lxd/template.ts'
+import { sittingKeyPrefix } from '../../progress/snapshots/snapshot-names.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 
 export interface GateSeat {

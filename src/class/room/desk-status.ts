@@ -1,9 +1,9 @@
 // This module has the script with which the room asks a desk, and parses the answer.
 
 import * as z from 'zod'
-import { type FailedCommand, failedCommandSchema, type Hand, handSchema } from '../../lab/store/classroom.ts'
-import { type JournalLine, parseJournal } from '../../lab/store/journal.ts'
-import { stripControl } from '../../text/control.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { type JournalLine, parseJournal } from '../../progress/journal/journal.ts'
+import { type FailedCommand, failedCommandSchema, type Hand, handSchema } from '../../progress/store/classroom.ts'
 import { deskHome, inside } from '../names.ts'
 
 /** These limits apply to one answer and to a whole journal. A whole course writes a few hundred thousand bytes. */

@@ -2,7 +2,7 @@
 // instructor's machine does not know yet, for example while `class exam` hangs.
 
 import type { Exam } from '../../course/schema/course.ts'
-import type { Attempt } from '../../lab/store/attempts.ts'
+import type { Attempt } from '../../progress/journal/attempts.ts'
 import { isSettled, type ListedAttempt } from '../exam/attempt.ts'
 import { computeSittingEnd, countSittings, findOffer } from '../exam/clock.ts'
 

@@ -1,8 +1,8 @@
 // This module formats the room as rows of text.
 
 import type { Messages } from '../../i18n/messages.ts'
-import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
-import type { Paint, Tone } from '../../terminal/paint.ts'
+import { fitExactly, fitText, measureWidth } from '../../render/terminal/cells.ts'
+import type { Paint, Tone } from '../../render/terminal/paint.ts'
 import type { RoomRow, RoomView } from './room.ts'
 
 /** A check that has been red for this many minutes is marked, and so is a learner who has pressed no key. */

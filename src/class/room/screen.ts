@@ -2,8 +2,8 @@
 
 import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
-import type { Channel } from '../../engine/engine.ts'
-import { stripControl } from '../../text/control.ts'
+import { stripControl } from '../../base/text/control.ts'
+import type { Channel } from '../../engines/engine.ts'
 import { deskHome } from '../names.ts'
 import { buildSessionScript } from '../seats/session-script.ts'
 

@@ -1,15 +1,15 @@
 // This module summarizes where a learner stands, from the journal.
 
-import { deskPrefix } from '../../common/desk.ts'
-import { QuorateError } from '../../common/errors.ts'
+import { deskPrefix } from '../../base/desk.ts'
+import { QuorateError } from '../../base/errors.ts'
 import type { ChallengeKind } from '../../course/challenge/kinds.ts'
 import type { Course } from '../../course/course.ts'
-import type { Briefing } from '../../lab/store/classroom.ts'
-import type { JournalLine } from '../../lab/store/journal.ts'
-import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
-import { courseWorkspace, isHomeworkId } from '../../lab/store/workspace-id.ts'
-import { buildStudy, type Study, type StudySources } from '../../lab/study/build-study.ts'
-import { sumPresentTotal } from '../../score/total.ts'
+import type { JournalLine } from '../../progress/journal/journal.ts'
+import { upgradeJournal } from '../../progress/journal/upgrade-journal.ts'
+import { sumPresentTotal } from '../../progress/score/total.ts'
+import type { Briefing } from '../../progress/store/classroom.ts'
+import { courseWorkspace, isHomeworkId } from '../../progress/store/workspace-id.ts'
+import { buildStudy, type Study, type StudySources } from '../../progress/study/build-study.ts'
 
 /** The points match the learner's desk. In an exam, only checks count, as nobody judges answers before the grade. */
 interface Points {

@@ -1,12 +1,12 @@
 // This module tells a desk the instructor's decisions and messages. The instructor's machine keeps them, too.
 
 import { readFile } from 'node:fs/promises'
-import type { Adjustment } from '../../grade/finding.ts'
-import { findAllowance } from '../../grade/gradebook/adjustments.ts'
-import { type Briefing, readMessages } from '../../lab/store/classroom.ts'
-import { writeJson } from '../../lab/store/files.ts'
-import type { Home } from '../../lab/store/home.ts'
-import { stripControl } from '../../text/control.ts'
+import { stripControl } from '../../base/text/control.ts'
+import type { Adjustment } from '../../grading/finding.ts'
+import { findAllowance } from '../../grading/gradebook/adjustments.ts'
+import { type Briefing, readMessages } from '../../progress/store/classroom.ts'
+import { writeJson } from '../../progress/store/files.ts'
+import type { Home } from '../../progress/store/home.ts'
 import { type ClassAttempt, findUnsavedAttempt, isSettled, readClassAttempt } from '../exam/attempt.ts'
 import { computeOfferEnd, countSittings, findOffer } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'

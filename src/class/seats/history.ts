@@ -1,7 +1,7 @@
 // This module reads what a learner has typed on one machine.
 
-import { commandLogFolder, parseRuns } from '../../lab/explaining/command-log.ts'
-import { stripControl } from '../../text/control.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { commandLogFolder, parseRuns } from '../../testbed/explaining/command-log.ts'
 
 export interface ShellHistory {
   readonly commands: readonly string[]

@@ -3,13 +3,15 @@
 import { existsSync } from 'node:fs'
 import { cp, mkdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { environmentError } from '../../common/errors.ts'
-import { listRuns } from '../../drill/judge/runs.ts'
-import { listChallengeRuns } from '../../lab/store/challenges.ts'
-import { guardStateWrite, removeFile } from '../../lab/store/files.ts'
-import type { Home } from '../../lab/store/home.ts'
-import { parseJournal, readJournalText } from '../../lab/store/journal.ts'
-import { waitForLock } from '../../lab/store/lock.ts'
+import { environmentError } from '../../base/errors.ts'
+import { listRuns } from '../../progress/drills/runs.ts'
+import { listChallengeRuns } from '../../progress/journal/challenges.ts'
+import { parseJournal, readJournalText } from '../../progress/journal/journal.ts'
+import { upgradeJournal } from '../../progress/journal/upgrade-journal.ts'
+import { listRunsThatMayCount } from '../../progress/score/challenges.ts'
+import { guardStateWrite, removeFile } from '../../progress/store/files.ts'
+import type { Home } from '../../progress/store/home.ts'
+import { waitForLock } from '../../progress/store/lock.ts'
 import {
   buildProgressScript,
   decodeProgress,
@@ -20,9 +22,7 @@ import {
   readProgressFiles,
   runFolders,
   writeProgressFiles
-} from '../../lab/store/progress-files.ts'
-import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
-import { listRunsThatMayCount } from '../../score/challenges.ts'
+} from '../../progress/store/progress-files.ts'
 import { deskHome } from '../names.ts'
 import type { SeatOnSite } from './seat.ts'
 

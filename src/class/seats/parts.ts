@@ -1,11 +1,11 @@
 // A seat and a grading place both need these parts: bridges, and a gate that the server trusts.
 
 import { X509Certificate } from 'node:crypto'
-import { deskPrefix } from '../../common/desk.ts'
-import { buildTopology } from '../../common/topology.ts'
-import type { LxdClient } from '../../engine/lxd/client.ts'
-import { retryWhileRefused } from '../../engine/lxd/errors.ts'
-import { getTemplateKeys, keys, nameNetworks } from '../../engine/lxd/names.ts'
+import { deskPrefix } from '../../base/desk.ts'
+import { buildTopology } from '../../base/topology.ts'
+import type { LxdClient } from '../../engines/lxd/client.ts'
+import { retryWhileRefused } from '../../engines/lxd/errors.ts'
+import { getTemplateKeys, keys, nameNetworks } from '../../engines/lxd/names.ts'
 import { inside, nameClassFilter, programVolume } from '../names.ts'
 import { dropItem, ensureOnAll, makeVolumeDevice } from '../servers/containers.ts'
 import { resolveNumericAddress, type Site } from '../servers/reach.ts'

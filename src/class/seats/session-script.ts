@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { rootFolder } from '../../common/root.ts'
-import { quote } from '../../probe/shell.ts'
+import { rootFolder } from '../../base/root.ts'
+import { quote } from '../../probes/shell.ts'
 
 /** Builds a script about a desk's screen. The text is sent with each call, as the desk may have an older release. */
 export const buildSessionScript = (name: 'watch' | 'tell', ...args: readonly string[]): string =>

@@ -1,7 +1,7 @@
 // This module computes the memory and the disk space that a class reserves for each learner.
 
 import { dirname } from 'node:path'
-import { nodeNames } from '../../common/topology.ts'
+import { nodeNames } from '../../base/topology.ts'
 import { type Course, type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../../course/course.ts'
 import { listExams } from '../../course/grading/exam.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'

@@ -1,8 +1,8 @@
 // This module measures a server's disk. A pool is a sparse file, so it may promise more room than the real disk has.
 
-import { gibibyte } from '../../engine/amounts.ts'
-import { poolName } from '../../engine/lxd/names.ts'
-import { choosePoolSize, findPoolFile, readPoolSpace } from '../../engine/lxd/pool.ts'
+import { gibibyte } from '../../engines/amounts.ts'
+import { poolName } from '../../engines/lxd/names.ts'
+import { choosePoolSize, findPoolFile, readPoolSpace } from '../../engines/lxd/pool.ts'
 import { nameMeasuringPool } from '../names.ts'
 import type { ClassRegister } from '../store.ts'
 import { ensureOnAll, isCreated } from './containers.ts'

@@ -1,16 +1,16 @@
 // This module checks the kernel's limits for a server's seats. The engine does not tell them, so a container is asked.
 
-import { environmentError } from '../../common/errors.ts'
-import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
-import type { LxdClient } from '../../engine/lxd/client.ts'
+import { environmentError } from '../../base/errors.ts'
+import { areSignalsDenied, signalTrial } from '../../engines/lxd/apparmor.ts'
+import type { LxdClient } from '../../engines/lxd/client.ts'
 import {
   buildRaiseCommand,
   getLimitFile,
   judgeLimit,
   kernelLimits,
   socketBuffers
-} from '../../engine/lxd/kernel-limits.ts'
-import { removeInstance } from '../../engine/lxd/template.ts'
+} from '../../engines/lxd/kernel-limits.ts'
+import { removeInstance } from '../../engines/lxd/template.ts'
 import { ensureContainer, runInInstance, switchInstance } from './containers.ts'
 import type { Site } from './reach.ts'
 

@@ -5,20 +5,20 @@ import { createReadStream, globSync } from 'node:fs'
 import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { findNamedMirror } from '../../common/downloads.ts'
-import { environmentError } from '../../common/errors.ts'
-import type { Job } from '../../common/job.ts'
-import { rootFolder } from '../../common/root.ts'
+import { findNamedMirror } from '../../base/downloads.ts'
+import { environmentError } from '../../base/errors.ts'
+import type { Job } from '../../base/job.ts'
+import { runProgram } from '../../base/programs/run.ts'
+import { rootFolder } from '../../base/root.ts'
 import { type CourseLab, listPackageSets } from '../../course/course.ts'
 import { isOnlyForAuthors, onlyForAuthors } from '../../course/recordings.ts'
-import type { Target } from '../../engine/image/recipe.ts'
-import type { LxdClient } from '../../engine/lxd/client.ts'
-import { removeInstance } from '../../engine/lxd/template.ts'
-import { fetchPackages } from '../../engine/packages/fetch.ts'
+import type { Target } from '../../engines/image/recipe.ts'
+import type { LxdClient } from '../../engines/lxd/client.ts'
+import { removeInstance } from '../../engines/lxd/template.ts'
+import { fetchPackages } from '../../engines/packages/fetch.ts'
 import { fetchNode, getFetchedNode, hasFetchedNode } from '../../launch/fetch-node.js'
 import { chooseMessages } from '../../launch/messages.js'
-import { scriptFiles } from '../../probe/shell.ts'
-import { runProgram } from '../../process/run.ts'
+import { scriptFiles } from '../../probes/shell.ts'
 import { deskPackages, inside } from '../names.ts'
 import {
   ensureContainer,
@@ -45,7 +45,7 @@ export interface Shipment {
 }
 
 /** The program reads these files while it runs on a desk. They are not in its bundle. */
-const deskScripts = [scriptFiles, 'src/lab/**/*.{sh,bash,pl,py}', 'src/class/seats/session.*']
+const deskScripts = [scriptFiles, 'src/testbed/**/*.{sh,bash,pl,py}', 'src/class/seats/session.*']
 
 export const listProgramFiles = (): readonly string[] => [
   'package.json',

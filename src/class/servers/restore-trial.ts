@@ -1,11 +1,11 @@
 // A trial shows whether an engine restores snapshots in a restricted project. Patched versions do not tell that.
 
 import * as z from 'zod'
-import type { LxdClient } from '../../engine/lxd/client.ts'
-import { readInherited } from '../../engine/lxd/copy.ts'
-import { EngineRefusal } from '../../engine/lxd/errors.ts'
-import { madeBy } from '../../engine/lxd/names.ts'
-import { nameTemplate, removeInstance } from '../../engine/lxd/template.ts'
+import type { LxdClient } from '../../engines/lxd/client.ts'
+import { readInherited } from '../../engines/lxd/copy.ts'
+import { EngineRefusal } from '../../engines/lxd/errors.ts'
+import { madeBy } from '../../engines/lxd/names.ts'
+import { nameTemplate, removeInstance } from '../../engines/lxd/template.ts'
 import { dropItem, ensureProject, rootDisk, setFrozen, switchInstance } from './containers.ts'
 
 export const lowLevelKey = 'restricted.containers.lowlevel'

@@ -1,5 +1,5 @@
-import { environmentError, internalError } from '../../common/errors.ts'
-import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
+import { environmentError, internalError } from '../../base/errors.ts'
+import { LxdClient, type RemoteTarget } from '../../engines/lxd/client.ts'
 import type { ClassRegister, Seat, Server } from '../store.ts'
 import { fetchSites, runOnServer, type Site } from './reach.ts'
 

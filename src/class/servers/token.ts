@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 
 const tokenSchema = z.object({
   fingerprint: z.string().regex(/^[0-9a-f]{64}$/),

@@ -1,7 +1,7 @@
 // This module decides who may use which login, and how often.
 
 import type { IncomingMessage } from 'node:http'
-import { createRateLimiter } from '../../host-services/rate.ts'
+import { createRateLimiter } from '../../testbed/host-services/servers/rate.ts'
 import { makeCookie, readCookie } from './cookie.ts'
 import { limits } from './limits.ts'
 import { hashSecret, type Login } from './logins.ts'

@@ -1,6 +1,6 @@
 // This module reads the options of `quorate class web`.
 
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 
 export interface AddressOptions {
   readonly listen?: string

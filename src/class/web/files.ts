@@ -1,7 +1,7 @@
 // This module lets a learner download submissions and reports from the desk.
 
 import type { ServerResponse } from 'node:http'
-import { quote } from '../../probe/shell.ts'
+import { quote } from '../../probes/shell.ts'
 import { runOnDesk } from './desk.ts'
 import { limits } from './limits.ts'
 import type { DeskLogin } from './logins.ts'

@@ -2,8 +2,8 @@
 
 import { createHmac } from 'node:crypto'
 import * as z from 'zod'
-import { writeJson } from '../../lab/store/files.ts'
-import type { Home } from '../../lab/store/home.ts'
+import { writeJson } from '../../progress/store/files.ts'
+import type { Home } from '../../progress/store/home.ts'
 import { type DeskLogin, getWebFiles, hashSecret, type Login } from './logins.ts'
 
 export const linkSchema = z.object({ renewals: z.int(), isRevoked: z.boolean() })

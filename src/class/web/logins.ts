@@ -3,8 +3,8 @@
 import { hash } from 'node:crypto'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { readJson } from '../../lab/store/files.ts'
-import type { Home } from '../../lab/store/home.ts'
+import { readJson } from '../../progress/store/files.ts'
+import type { Home } from '../../progress/store/home.ts'
 
 const deskSchema = z.object({ host: z.string(), port: z.int(), hostKey: z.string(), password: z.string() })
 /** This login is the same as the learner's login for ssh. */

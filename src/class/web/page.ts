@@ -1,7 +1,7 @@
 // The server has only this page. Its script and its style are in `browser/`.
 
-import { html, type Markup } from '../../html/markup.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
+import { html, type Markup } from '../../render/html/markup.ts'
 
 const button = (id: string, label: string, title?: string): Markup =>
   html`<button type="button" id="${id}" title="${title ?? label}" aria-label="${title ?? label}">${label}</button>`

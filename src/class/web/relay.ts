@@ -2,7 +2,7 @@
 
 import type { WebSocket } from 'ws'
 import * as z from 'zod'
-import { readJsonAs } from '../../probe/json.ts'
+import { readJsonAs } from '../../probes/json.ts'
 import { createBudget } from '../gate/budget.ts'
 import { limits } from './limits.ts'
 import { type Ending, heartbeatInterval, type Notice } from './protocol.ts'

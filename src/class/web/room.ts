@@ -1,8 +1,8 @@
 // The instructor's room runs as a separate program, and only that program reads the key to the servers.
 
-import { quote } from '../../probe/shell.ts'
-import { startPiped } from '../../process/piped.ts'
-import { runProgram } from '../../process/run.ts'
+import { startPiped } from '../../base/programs/piped.ts'
+import { runProgram } from '../../base/programs/run.ts'
+import { quote } from '../../probes/shell.ts'
 import type { RemoteTerminal, TerminalOptions } from './terminal.ts'
 
 /** @param quorate has the words that start Quorate with the instructor's home */

@@ -1,6 +1,6 @@
 // This module formats the output of `check` in a challenge, while the learner has not asked for the causes.
 
-import type { CheckReport, LabResult } from '../../check/outcome.ts'
+import type { CheckReport, LabResult } from '../../checks/judge/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { formatMarked, type Page } from '../check/check-rows.ts'

@@ -1,17 +1,23 @@
 // This module gives the steps of help in a challenge, for `hint` and `check --explain`.
 
-import type { CheckReport, CheckResult } from '../../check/outcome.ts'
-import { narrowReport } from '../../check/report.ts'
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
+import type { CheckReport, CheckResult } from '../../checks/judge/outcome.ts'
+import { narrowReport } from '../../checks/judge/report.ts'
+import {
+  divideSteps,
+  findCheckToHelp,
+  layOutHelp,
+  listHelpSteps,
+  type ToldStep
+} from '../../checks/wording/help-steps.ts'
 import { helpSteps } from '../../course/challenge/kinds.ts'
 import { Localization } from '../../course/localization.ts'
-import { divideSteps, findCheckToHelp, layOutHelp, listHelpSteps, type ToldStep } from '../../failure/help-steps.ts'
-import { type LearnerChecks, openLearnerChecks } from '../../lab/actions/check.ts'
-import { offerHelp } from '../../lab/actions/help.ts'
-import { withTestbed } from '../../lab/machines/session.ts'
-import { findLastStep } from '../../lab/store/challenges.ts'
-import type { Study } from '../../lab/study/study.ts'
-import { createPaint } from '../../terminal/paint.ts'
+import { findLastStep } from '../../progress/journal/challenges.ts'
+import type { Study } from '../../progress/study/study.ts'
+import { createPaint } from '../../render/terminal/paint.ts'
+import { type LearnerChecks, openLearnerChecks } from '../../testbed/actions/check.ts'
+import { offerHelp } from '../../testbed/actions/help.ts'
+import { withTestbed } from '../../testbed/machines/session.ts'
 import type { CliContext } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
 

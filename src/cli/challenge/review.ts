@@ -1,9 +1,9 @@
-import { layOutReview, type Review } from '../../failure/review-rows.ts'
-import { describeEnd } from '../../lab/challenge/text.ts'
-import { type ChallengeRun, findChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
-import type { Home } from '../../lab/store/home.ts'
-import { readAllLines } from '../../lab/store/journal.ts'
-import { readOpenWorkspace } from '../../lab/store/manifest.ts'
+import { layOutReview, type Review } from '../../checks/wording/review-rows.ts'
+import { type ChallengeRun, findChallengeRun, summarizeRun } from '../../progress/journal/challenges.ts'
+import { readAllLines } from '../../progress/journal/journal.ts'
+import type { Home } from '../../progress/store/home.ts'
+import { readOpenWorkspace } from '../../progress/store/manifest.ts'
+import { describeEnd } from '../../testbed/challenge/text.ts'
 import type { CliContext } from '../context.ts'
 
 /** Reads the run of the challenge that is on the controllers. */

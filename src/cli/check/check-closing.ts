@@ -1,9 +1,9 @@
 // This module formats the last line of `check`, which names the most helpful next step.
 
-import type { CheckReport, CheckResult } from '../../check/outcome.ts'
-import { rankFindings, ranksAtLeast } from '../../compare/rank.ts'
+import { rankFindings, ranksAtLeast } from '../../checks/causes/rank.ts'
+import type { CheckReport, CheckResult } from '../../checks/judge/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { findStanding } from '../../lab/study/standing.ts'
+import { findStanding } from '../../progress/study/standing.ts'
 import { hasFailed } from './check-rows.ts'
 import { findShownCheck } from './check-screen.ts'
 import type { Progress, TextContext } from './check-text.ts'

@@ -1,10 +1,10 @@
 // Reports the progress of the experiments of `check` on standard error.
 
-import { concealCheck } from '../../check/conceal.ts'
+import { formatElapsed } from '../../base/text/elapsed.ts'
+import { concealCheck } from '../../checks/judge/conceal.ts'
 import type { CourseLab } from '../../course/course.ts'
-import type { ExperimentEvent } from '../../lab/experiment/events.ts'
-import type { Study } from '../../lab/study/study.ts'
-import { formatElapsed } from '../../text/elapsed.ts'
+import type { Study } from '../../progress/study/study.ts'
+import type { ExperimentEvent } from '../../testbed/experiment/events.ts'
 import type { CliContext } from '../context.ts'
 import { formatOutcome } from './check-rows.ts'
 import { createPage } from './check-text.ts'

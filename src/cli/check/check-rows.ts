@@ -1,16 +1,16 @@
 // This module formats the result of one check as rows for a terminal.
 
-import { selectStepsOfResult } from '../../check/experiment.ts'
-import { listErrorOutput } from '../../check/finding.ts'
-import type { CheckResult } from '../../check/outcome.ts'
-import { getShownOutcome } from '../../check/task-state.ts'
+import { selectStepsOfResult } from '../../checks/judge/experiment.ts'
+import { listErrorOutput } from '../../checks/judge/finding.ts'
+import type { CheckResult } from '../../checks/judge/outcome.ts'
+import { getShownOutcome } from '../../checks/judge/task-state.ts'
+import { describeFailure } from '../../checks/wording/failure.ts'
+import { fitFailure, layOutFailure } from '../../checks/wording/rows.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
-import { describeFailure } from '../../failure/failure.ts'
-import { fitFailure, layOutFailure } from '../../failure/rows.ts'
-import { measureWidth } from '../../terminal/cells.ts'
-import type { Paint, Tone } from '../../terminal/paint.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { measureWidth } from '../../render/terminal/cells.ts'
+import type { Paint, Tone } from '../../render/terminal/paint.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 
 export interface Page {
   readonly localization: Localization

@@ -1,15 +1,15 @@
 // This module formats a report for one screen: the first check that needs the learner, or a line for each task.
 
-import { listErrorOutput } from '../../check/finding.ts'
-import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
-import { sumUp } from '../../check/report.ts'
-import { getCheckState, getTaskState, type TaskState } from '../../check/task-state.ts'
-import { findExplainedCheck } from '../../compare/rank.ts'
+import { findExplainedCheck } from '../../checks/causes/rank.ts'
+import { listErrorOutput } from '../../checks/judge/finding.ts'
+import type { CheckReport, CheckResult, LabResult } from '../../checks/judge/outcome.ts'
+import { sumUp } from '../../checks/judge/report.ts'
+import { getCheckState, getTaskState, type TaskState } from '../../checks/judge/task-state.ts'
+import { firstRemarks, listShownRemarks } from '../../checks/wording/remark-rows.ts'
+import { measureHeight } from '../../checks/wording/rows.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
-import { firstRemarks, listShownRemarks } from '../../failure/remark-rows.ts'
-import { measureHeight } from '../../failure/rows.ts'
-import type { Tone } from '../../terminal/paint.ts'
+import type { Tone } from '../../render/terminal/paint.ts'
 import {
   countWaiting,
   formatCheck,

@@ -1,6 +1,6 @@
-import type { CheckReport } from '../../check/outcome.ts'
-import type { Testbed } from '../../lab/store/testbed.ts'
-import type { Study } from '../../lab/study/study.ts'
+import type { CheckReport } from '../../checks/judge/outcome.ts'
+import type { Testbed } from '../../progress/store/testbed.ts'
+import type { Study } from '../../progress/study/study.ts'
 import type { CliContext } from '../context.ts'
 import { sayWrapped } from '../output/say.ts'
 
@@ -18,6 +18,6 @@ export const remarkOnDamage = async (
     })
   )
   if (context.json || !hasTrouble) return
-  const damage = await (await import('../../lab/inspect/damage.ts')).findDamage(testbed)
+  const damage = await (await import('../../testbed/inspect/damage.ts')).findDamage(testbed)
   if (damage.length > 0) sayWrapped(context, ...context.messages.accidents.damage(damage).split('\n'))
 }

@@ -1,5 +1,5 @@
-import type { LabProof, MistakeProof, Proof } from '../../prove/proofs.ts'
-import { nameMistakeState, nameRouteState, type State } from '../../prove/states.ts'
+import type { LabProof, MistakeProof, Proof } from '../../authoring/proofs/proofs.ts'
+import { nameMistakeState, nameRouteState, type State } from '../../authoring/proofs/states.ts'
 import type { CliContext } from '../context.ts'
 
 type Page = Pick<CliContext, 'messages' | 'paint'>

@@ -1,8 +1,8 @@
-import type { CheckReport, LabResult } from '../../check/outcome.ts'
-import { reportLabs } from '../../check/report.ts'
+import type { CheckReport, LabResult } from '../../checks/judge/outcome.ts'
+import { reportLabs } from '../../checks/judge/report.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
-import type { Study } from '../../lab/study/study.ts'
+import type { Study } from '../../progress/study/study.ts'
 import type { CliContext } from '../context.ts'
 
 const buildQuestionResult = ({ progress }: Study, { id, points: possible }: CourseLab): LabResult => {

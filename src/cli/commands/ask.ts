@@ -1,6 +1,6 @@
-import { isInDesk } from '../../common/desk.ts'
-import { callError } from '../../common/errors.ts'
-import { lowerHand, raiseHand } from '../../lab/store/classroom.ts'
+import { isInDesk } from '../../base/desk.ts'
+import { callError } from '../../base/errors.ts'
+import { lowerHand, raiseHand } from '../../progress/store/classroom.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** Runs `quorate ask [QUESTION…]`, which raises the learner's hand in the instructor's view of the room. */

@@ -1,4 +1,4 @@
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 import { listLabChallenges, listTaskBuilds } from '../../course/challenge/challenge.ts'
 import {
   type Challenge,
@@ -10,16 +10,16 @@ import { formatComplaints } from '../../course/challenge/repairs.ts'
 import { findGroup } from '../../course/grading/parts.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
-import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '../../lab/challenge/refusal.ts'
-import { findRunToReview, keepOnlyMistakes, readReview } from '../../lab/challenge/review.ts'
-import { describeLabWork, describeResult, listLabResults } from '../../lab/challenge/text.ts'
-import { type ChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
-import { readOpenWorkspace } from '../../lab/store/manifest.ts'
-import { parseWorkspaceId } from '../../lab/store/workspace-id.ts'
-import { listWholeCourse } from '../../lab/study/overview.ts'
-import { describePartDate, listOwnParts, type OwnPart } from '../../lab/study/own-parts.ts'
-import { openStudy } from '../../lab/study/study.ts'
+import { type ChallengeRun, summarizeRun } from '../../progress/journal/challenges.ts'
+import { readOpenWorkspace } from '../../progress/store/manifest.ts'
+import { parseWorkspaceId } from '../../progress/store/workspace-id.ts'
+import { listWholeCourse } from '../../progress/study/overview.ts'
+import { describePartDate, listOwnParts, type OwnPart } from '../../progress/study/own-parts.ts'
+import { openStudy } from '../../progress/study/study.ts'
+import { planChallenge, readPlannedSheet } from '../../testbed/challenge/plan.ts'
+import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '../../testbed/challenge/refusal.ts'
+import { findRunToReview, keepOnlyMistakes, readReview } from '../../testbed/challenge/review.ts'
+import { describeLabWork, describeResult, listLabResults } from '../../testbed/challenge/text.ts'
 import { printReview, readOpenRun } from '../challenge/review.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { tellSolving } from '../machines/switch.ts'
@@ -35,7 +35,7 @@ interface Options {
 }
 
 /** This module is loaded after the sheet is printed, because the code for engines is half of the program. */
-const loadSwitch = () => import('../../lab/challenge/open.ts')
+const loadSwitch = () => import('../../testbed/challenge/open.ts')
 
 /** Says how a run has ended, and shows its review. @returns the same information for `--json` */
 const conclude = async (context: CliContext, run: ChallengeRun, isInChallenge = false): Promise<object> => {
@@ -45,7 +45,7 @@ const conclude = async (context: CliContext, run: ChallengeRun, isInChallenge = 
 
 const printMarkdown = async (context: CliContext, markdown: string): Promise<void> => {
   const { columns, paint } = context
-  const { renderMarkdown } = await import('../../markdown/render.ts')
+  const { renderMarkdown } = await import('../../render/markdown/render.ts')
   context.print(
     process.stdout.isTTY
       ? [...renderMarkdown(markdown, { columns, paint, longCode: 'whole' }), ''].join('\n')
@@ -114,7 +114,7 @@ const giveUp = async (context: CliContext, challenge: Challenge | undefined): Pr
   if (id === undefined || run === undefined) throw callError('challenge-not-begun', challenge)
   if (id === study.workspace.id) return leave(context, true)
   if (!(await agreeToGiveUp(context, run))) return false
-  const { deleteWorkspace, withSwitch } = await import('../../lab/workspace/switch.ts')
+  const { deleteWorkspace, withSwitch } = await import('../../testbed/workspace/switch.ts')
   await withSwitch(context.lab, context.job, (testbed) => deleteWorkspace(testbed, id))
   const ended = await conclude(context, run, study.challenge !== undefined)
   if (context.json) context.printJson({ challenge: study.challenge ? summarizeRun(study.challenge) : null, ended })

@@ -1,4 +1,4 @@
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 import { scripts, shells } from '../completion/shells.ts'
 import type { CommandHandler } from '../context.ts'
 

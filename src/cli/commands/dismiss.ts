@@ -1,5 +1,5 @@
-import { callError } from '../../common/errors.ts'
-import { dismissRemarks, readRemarks } from '../../lab/store/remarks.ts'
+import { callError } from '../../base/errors.ts'
+import { dismissRemarks, readRemarks } from '../../progress/store/remarks.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** Runs `quorate dismiss ID…`, which hides remarks on a passed lab until the remarked settings change. */

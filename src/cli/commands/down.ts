@@ -1,5 +1,5 @@
-import { stopTestbed } from '../../lab/machines/down.ts'
-import { withTestbed } from '../../lab/machines/session.ts'
+import { stopTestbed } from '../../testbed/machines/down.ts'
+import { withTestbed } from '../../testbed/machines/session.ts'
 import type { CommandHandler } from '../context.ts'
 import { run as showStatus } from './status.ts'
 

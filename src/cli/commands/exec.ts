@@ -1,12 +1,12 @@
 import type { Readable } from 'node:stream'
-import { callError, Interrupted } from '../../common/errors.ts'
-import { isNodeName, type NodeName, nodeNames } from '../../common/topology.ts'
-import type { Controllers } from '../../engine/engine.ts'
-import { withTestbed } from '../../lab/machines/session.ts'
-import { explainRefusal } from '../../lab/machines/shell.ts'
-import { readLiveDrill } from '../../lab/store/drill.ts'
-import { stripControl } from '../../text/control.ts'
-import { findNearest } from '../../text/nearest.ts'
+import { callError, Interrupted } from '../../base/errors.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { findNearest } from '../../base/text/nearest.ts'
+import { isNodeName, type NodeName, nodeNames } from '../../base/topology.ts'
+import type { Controllers } from '../../engines/engine.ts'
+import { readLiveDrill } from '../../progress/store/drill.ts'
+import { withTestbed } from '../../testbed/machines/session.ts'
+import { explainRefusal } from '../../testbed/machines/shell.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
 /** @throws call error `node-unknown`, which suggests the nearest name */
@@ -68,7 +68,7 @@ const noteInDrill = async (
   command: readonly string[]
 ): Promise<void> => {
   if ((await readLiveDrill(home)) === undefined) return
-  await (await import('../../drill/run/commands.ts')).logExec(home, courseFolder, nodes, command)
+  await (await import('../../testbed/drills/commands.ts')).logExec(home, courseFolder, nodes, command)
 }
 
 interface NodeResult {

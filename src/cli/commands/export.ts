@@ -1,4 +1,8 @@
 import { stat } from 'node:fs/promises'
+import { callError, environmentError } from '../../base/errors.ts'
+import { writeOut } from '../../base/files/out-file.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { findOwnCourseFolder } from '../../course/load/origin.ts'
 import {
   backupEnding,
   findSeed,
@@ -7,19 +11,15 @@ import {
   packBackup,
   readBackup,
   unpackBackup
-} from '../../backup/file.ts'
-import { subtractEntries } from '../../backup/join.ts'
-import { readEntriesOfFiles } from '../../backup/plan.ts'
-import { callError, environmentError } from '../../common/errors.ts'
-import { writeOut } from '../../common/out-file.ts'
-import { findOwnCourseFolder } from '../../course/load/origin.ts'
-import { loadSigningKey } from '../../grade/submission/key.ts'
-import { listHomeworkLines } from '../../lab/store/attempts.ts'
-import { readJournalText } from '../../lab/store/journal.ts'
-import { makeProgressLostError } from '../../lab/store/learner.ts'
-import { getHomeFileName, readProgressFiles } from '../../lab/store/progress-files.ts'
-import { readStudySources } from '../../lab/study/study.ts'
-import { stripControl } from '../../text/control.ts'
+} from '../../grading/backup/file.ts'
+import { subtractEntries } from '../../grading/backup/join.ts'
+import { readEntriesOfFiles } from '../../grading/backup/plan.ts'
+import { loadSigningKey } from '../../grading/submission/key.ts'
+import { listHomeworkLines } from '../../progress/journal/attempts.ts'
+import { readJournalText } from '../../progress/journal/journal.ts'
+import { makeProgressLostError } from '../../progress/store/learner.ts'
+import { getHomeFileName, readProgressFiles } from '../../progress/store/progress-files.ts'
+import { readStudySources } from '../../progress/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
 /** Tests whether a new backup has all of a file. A learner who means `import` must not destroy the only backup. */

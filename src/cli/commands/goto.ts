@@ -1,8 +1,14 @@
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 import { isOfQuestions } from '../../course/course.ts'
-import type { StartKind } from '../../lab/rollback/way-to-start.ts'
-import { findLabToResumeForFree } from '../../lab/study/resume.ts'
-import { findSwitchForLab, noteLabOpened, openStudy, requireOpenableLab, type Study } from '../../lab/study/study.ts'
+import { findLabToResumeForFree } from '../../progress/study/resume.ts'
+import {
+  findSwitchForLab,
+  noteLabOpened,
+  openStudy,
+  requireOpenableLab,
+  type Study
+} from '../../progress/study/study.ts'
+import type { StartKind } from '../../testbed/rollback/way-to-start.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 import { switchForLab } from '../machines/switch.ts'

@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { parentPort } from 'node:worker_threads'
-import { gradeSubmission } from '../../grade/gradebook/intake.ts'
-import type { GradingTask } from '../../grade/gradebook/pool.ts'
-import { packResult } from '../../grade/report/packed.ts'
-import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
+import { gradeSubmission } from '../../grading/gradebook/intake.ts'
+import type { GradingTask } from '../../grading/gradebook/pool.ts'
+import { packResult } from '../../grading/report/packed.ts'
+import { loadGradingContext } from '../../grading/scoring/grading-context.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** Runs `quorate grade-worker`, a thread of `regrade` and `gradebook` that receives files and returns their grades. */

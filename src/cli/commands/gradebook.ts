@@ -1,24 +1,24 @@
+import { requireWritable, writeOut } from '../../base/files/out-file.ts'
 import { addMissingResultReasons, findEndedClass } from '../../class/results.ts'
-import { requireWritable, writeOut } from '../../common/out-file.ts'
 import { selectParts } from '../../course/grading/parts.ts'
-import { findTopWeight } from '../../grade/finding.ts'
-import { buildGradebook, formatGradebookCsv, type Gradebook } from '../../grade/gradebook/gradebook.ts'
-import { withInputs } from '../../grade/gradebook/inputs.ts'
-import type { Roster } from '../../grade/gradebook/roster.ts'
-import { selectPartsToGrade } from '../../grade/hand-in/plan.ts'
+import { findTopWeight } from '../../grading/finding.ts'
+import { buildGradebook, formatGradebookCsv, type Gradebook } from '../../grading/gradebook/gradebook.ts'
+import { withInputs } from '../../grading/gradebook/inputs.ts'
+import type { Roster } from '../../grading/gradebook/roster.ts'
+import { selectPartsToGrade } from '../../grading/hand-in/plan.ts'
 import {
   buildMoodleImport,
   type Filled,
   fillBrightspace,
   fillCanvas,
   fillMoodleWorksheet
-} from '../../grade/platforms/platforms.ts'
-import { renderClassPage } from '../../grade/report/class-page.ts'
-import { formatShortComment } from '../../grade/report/feedback.ts'
-import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
-import type { GradingContext } from '../../grade/scoring/regrade.ts'
-import { readTable } from '../../grade/table/table-file.ts'
-import { listTitledParts, type TitledPart } from '../../score/parts.ts'
+} from '../../grading/platforms/platforms.ts'
+import { renderClassPage } from '../../grading/report/class-page.ts'
+import { formatShortComment } from '../../grading/report/feedback.ts'
+import { loadGradingContext } from '../../grading/scoring/grading-context.ts'
+import type { GradingContext } from '../../grading/scoring/regrade.ts'
+import { readTable } from '../../grading/table/table-file.ts'
+import { listTitledParts, type TitledPart } from '../../progress/score/parts.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
 import { applyAllowances, describeUnused, loadExceptions } from '../grading/adjusted.ts'

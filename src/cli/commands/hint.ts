@@ -1,12 +1,12 @@
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 import { findNextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { findVariantChoice, selectVariant } from '../../course/lesson/variants.ts'
 import { Localization } from '../../course/localization.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { findTaskForHint, offerHint, requireHelp } from '../../lab/actions/help.ts'
-import { loadReading } from '../../lab/store/reading.ts'
-import { openStudy, requireLabToWorkOn, requireTask } from '../../lab/study/study.ts'
+import { loadReading } from '../../progress/store/reading.ts'
+import { openStudy, requireLabToWorkOn, requireTask } from '../../progress/study/study.ts'
+import { findTaskForHint, offerHint, requireHelp } from '../../testbed/actions/help.ts'
 import type { CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
 
@@ -31,7 +31,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
   } else {
     const title = new Localization({ ...context, values: study.values }).text(task.title)
     const text = process.stdout.isTTY
-      ? (await import('../../markdown/render.ts'))
+      ? (await import('../../render/markdown/render.ts'))
           .renderMarkdown(hint.text, { columns, paint, longCode: 'whole' })
           .join('\n')
       : withOwnCommands(hint.text)

@@ -1,19 +1,19 @@
-import { QuorateError } from '../../common/errors.ts'
+import { QuorateError } from '../../base/errors.ts'
 import { loadMessages } from '../../i18n/locale.ts'
-import { wasRestarted } from '../../lab/host-services/interruptions.ts'
-import { readLiveDrill } from '../../lab/store/drill.ts'
-import { acquireUiLock } from '../../lab/store/lock.ts'
-import { readManifest } from '../../lab/store/manifest.ts'
-import { readPlaces } from '../../lab/store/places.ts'
+import { readLiveDrill } from '../../progress/store/drill.ts'
+import { acquireUiLock } from '../../progress/store/lock.ts'
+import { readManifest } from '../../progress/store/manifest.ts'
+import { readPlaces } from '../../progress/store/places.ts'
 import {
   findSwitchForLab,
   isLabAtHand,
   openStudy,
   requireCourseLab,
   requireOpenableLab
-} from '../../lab/study/study.ts'
-import { askBackground, type Background, parseColorFgBg } from '../../terminal/background.ts'
-import { createPaint, type Paint } from '../../terminal/paint.ts'
+} from '../../progress/study/study.ts'
+import { askBackground, type Background, parseColorFgBg } from '../../render/terminal/background.ts'
+import { createPaint, type Paint } from '../../render/terminal/paint.ts'
+import { wasRestarted } from '../../testbed/host-services/interruptions.ts'
 import type { SwitchRequest, SwitchTarget } from '../../tui/frame/switch-request.ts'
 import type { UiStart } from '../../tui/frame/ui.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -113,25 +113,25 @@ export const showUiOnce = async (
     start: { study, language: { locale, messages }, lab, setup, places, drills, sheetRow },
     // This module is loaded after the first frame, because the code for engines is half of the program.
     openMachines: async (report) =>
-      (await import('../../lab/connection/connection.ts')).connectTestbed(context.lab, courseFolder, {
+      (await import('../../testbed/connection/connection.ts')).connectTestbed(context.lab, courseFolder, {
         report,
         signal
       }),
     actOnSnapshot: async (act, job) =>
-      (await import('../../lab/rollback/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
+      (await import('../../testbed/rollback/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
     changes: {
       preview: async (request, job) =>
-        (await import('../../lab/rollback/change.ts')).previewChange(context.lab, request, job),
+        (await import('../../testbed/rollback/change.ts')).previewChange(context.lab, request, job),
       perform: async (plan, job, hooks) =>
-        (await import('../../lab/rollback/change.ts')).performChange(context.lab, plan, job, hooks)
+        (await import('../../testbed/rollback/change.ts')).performChange(context.lab, plan, job, hooks)
     },
     challenges: {
       open: async (plan, job, onSolve) =>
-        (await import('../../lab/challenge/open.ts')).openChallenge(context.lab, plan, job, onSolve),
-      leave: async (job) => (await import('../../lab/challenge/open.ts')).leaveChallenge(context.lab, 'save', job)
+        (await import('../../testbed/challenge/open.ts')).openChallenge(context.lab, plan, job, onSolve),
+      leave: async (job) => (await import('../../testbed/challenge/open.ts')).leaveChallenge(context.lab, 'save', job)
     },
     runCall: async (call, shown) => {
-      const { runInForeground, shieldFromCtrlC } = await import('../../process/foreground.ts')
+      const { runInForeground, shieldFromCtrlC } = await import('../../base/programs/foreground.ts')
       const options = [
         '--lang',
         shown,
@@ -143,17 +143,19 @@ export const showUiOnce = async (
     },
     handIn: async () => (await import('../grading/hand-in-access.ts')).createHandInAccess(context),
     setup: {
-      survey: async () => (await import('../../lab/machines/setup.ts')).surveyMachine(context.lab),
+      survey: async () => (await import('../../testbed/machines/setup.ts')).surveyMachine(context.lab),
       asRoot: async ({ engine, findings }, shown, show) =>
-        (await import('../../lab/machines/as-root.ts')).fixAsRoot(
+        (await import('../../testbed/machines/as-root.ts')).fixAsRoot(
           { ...context.lab, engine, findings, locale: shown, canAsk: true },
           show
         ),
-      perform: async (survey, job) => (await import('../../lab/machines/setup.ts')).runSetup(context.lab, survey, job)
+      perform: async (survey, job) =>
+        (await import('../../testbed/machines/setup.ts')).runSetup(context.lab, survey, job)
     },
     drills: {
-      begin: async (options, job) => (await import('../../drill/run/begin.ts')).beginDrill(context.lab, options, job),
-      end: async (options, job) => (await import('../../drill/run/end.ts')).endDrill(context.lab, options, job)
+      begin: async (options, job) =>
+        (await import('../../testbed/drills/begin.ts')).beginDrill(context.lab, options, job),
+      end: async (options, job) => (await import('../../testbed/drills/end.ts')).endDrill(context.lab, options, job)
     },
     signal,
     // The work would keep the lock. As after a second Ctrl-C, the next command finishes or undoes the rest of the work.

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
-import { lintCourse } from '../../check/lint.ts'
-import { callError } from '../../common/errors.ts'
-import { rootFolder } from '../../common/root.ts'
+import { callError } from '../../base/errors.ts'
+import { rootFolder } from '../../base/root.ts'
+import { lintCourse } from '../../checks/judge/lint.ts'
 import { listEncodings } from '../../course/lint/encodings.ts'
 import { adviseOnWords } from '../../course/lint/glossary.ts'
 import { resolveCourseFolder } from '../../course/load/origin.ts'
@@ -70,7 +70,7 @@ const isReplacedByUpdates = (folder: string): boolean =>
 /** Runs `quorate lint --new ID [DIR]`, which writes a small, complete lab to start from. */
 const begin = async (context: CliContext, course: string, lab: string): Promise<number> => {
   if (isReplacedByUpdates(course)) throw callError('course-folder-needed', {})
-  const { createLab } = await import('../../course/new/new-lab.ts')
+  const { createLab } = await import('../../authoring/new/new-lab.ts')
   const { messages } = context
   const all = { en: await loadMessages('en'), 'zh-CN': await loadMessages('zh-CN') }
   const { folder, created, changed } = await createLab(course, lab, { all, own: messages })

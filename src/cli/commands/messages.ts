@@ -1,7 +1,7 @@
-import { version } from '../../common/version.ts'
+import { version } from '../../base/version.ts'
 import { loadCourse } from '../../course/load/loader.ts'
-import { noteMessagesRead, readMessages } from '../../lab/store/classroom.ts'
-import { layOutMessages } from '../../terminal/message-rows.ts'
+import { noteMessagesRead, readMessages } from '../../progress/store/classroom.ts'
+import { layOutMessages } from '../../render/terminal/message-rows.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** Runs `quorate messages`, which shows the instructor's replies, announcements and feedback, oldest first. */

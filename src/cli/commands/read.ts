@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs'
+import { moveOutcomesToEnd } from '../../authoring/site/handout.ts'
+import { deskPrefix, isInDesk } from '../../base/desk.ts'
+import { callError } from '../../base/errors.ts'
+import { writeOut } from '../../base/files/out-file.ts'
 import { getRegisterFile } from '../../class/store.ts'
-import { deskPrefix, isInDesk } from '../../common/desk.ts'
-import { callError } from '../../common/errors.ts'
-import { writeOut } from '../../common/out-file.ts'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { prepareShownSection } from '../../course/lesson/gaps.ts'
@@ -12,15 +13,14 @@ import { formatQuotation } from '../../course/lesson/predictions.ts'
 import { findVariantChoice, labelAllVariants, selectVariant } from '../../course/lesson/variants.ts'
 import { Localization } from '../../course/localization.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
+import { showScenes } from '../../course/quorum-model/scene.ts'
 import { fillPlaceholders, maskValues } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { offerHelp, requireHelp } from '../../lab/actions/help.ts'
-import { addToReading, loadReading } from '../../lab/store/reading.ts'
-import { requireCourseLab, requireLabToWorkOn, type Study } from '../../lab/study/study.ts'
-import { loadHighlight } from '../../markdown/code-colors.ts'
-import { showScenes } from '../../quorum-model/scene.ts'
-import { moveOutcomesToEnd } from '../../site/handout.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { addToReading, loadReading } from '../../progress/store/reading.ts'
+import { requireCourseLab, requireLabToWorkOn, type Study } from '../../progress/study/study.ts'
+import { loadHighlight } from '../../render/markdown/code-colors.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
+import { offerHelp, requireHelp } from '../../testbed/actions/help.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { hideOpenOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
@@ -63,7 +63,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   if (html !== undefined)
     await writeOut(
       html,
-      (await import('../../site/lesson-page.ts')).renderLessonPage(
+      (await import('../../authoring/site/lesson-page.ts')).renderLessonPage(
         { id: lab?.id, folder: lab?.folder, title },
         markdown,
         context
@@ -80,7 +80,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
     context.print(context.messages.grade.written({ file: html }))
   } else if (process.stdout.isTTY) {
     const [{ renderMarkdown }, highlight] = await Promise.all([
-      import('../../markdown/render.ts'),
+      import('../../render/markdown/render.ts'),
       loadHighlight(paint)
     ])
     // The pager would hide a message that was printed earlier.

@@ -1,4 +1,4 @@
-import { openStudy } from '../../lab/study/study.ts'
+import { openStudy } from '../../progress/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 import { goToLabStart } from './goto.ts'
 

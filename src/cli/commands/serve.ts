@@ -1,4 +1,4 @@
-import { serveTestbed } from '../../lab/host-services/serve.ts'
+import { serveTestbed } from '../../testbed/host-services/serve.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** Runs `quorate serve`, the process of the lab host's services. Quorate starts this process itself. */

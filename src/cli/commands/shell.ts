@@ -1,10 +1,10 @@
-import { callError, QuorateError } from '../../common/errors.ts'
-import type { NodeName } from '../../common/topology.ts'
-import { keepStartBeforeShell } from '../../lab/checking/lab-start.ts'
-import { withTestbed } from '../../lab/machines/session.ts'
-import { openLearnerShell, startController } from '../../lab/machines/shell.ts'
-import { noteActivity } from '../../lab/store/activity.ts'
-import { attachShell } from '../../process/terminal.ts'
+import { callError, QuorateError } from '../../base/errors.ts'
+import { attachShell } from '../../base/programs/terminal.ts'
+import type { NodeName } from '../../base/topology.ts'
+import { noteActivity } from '../../progress/store/activity.ts'
+import { keepStartBeforeShell } from '../../testbed/checking/lab-start.ts'
+import { withTestbed } from '../../testbed/machines/session.ts'
+import { openLearnerShell, startController } from '../../testbed/machines/shell.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 import { parseNodeName } from './exec.ts'
@@ -39,7 +39,7 @@ const enter = (context: CliContext, node: NodeName): Promise<number> =>
     }
     const over = new AbortController()
     // If the course cannot be read, only the warnings are lost.
-    void import('../../lab/exam/exam-notices.ts')
+    void import('../../testbed/exam/exam-notices.ts')
       .then(({ followExam }) => followExam(context, (text) => process.stdout.write(`\r\n${text}\r\n`), over.signal))
       .catch(() => undefined)
     return attachShell(async (size) => {

@@ -1,9 +1,15 @@
-import { callError, exitCodeOf } from '../../common/errors.ts'
+import { callError, exitCodeOf } from '../../base/errors.ts'
+import { stripControl } from '../../base/text/control.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
-import type { SolveEnd } from '../../lab/rollback/solve-lab.ts'
-import { openStudy, requireLabAtHand, requireOpenableLab, requireSolution, requireTask } from '../../lab/study/study.ts'
-import { stripControl } from '../../text/control.ts'
+import {
+  openStudy,
+  requireLabAtHand,
+  requireOpenableLab,
+  requireSolution,
+  requireTask
+} from '../../progress/study/study.ts'
+import type { SolveEnd } from '../../testbed/rollback/solve-lab.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 import { switchForLab } from '../machines/switch.ts'

@@ -1,5 +1,5 @@
-import { callError } from '../../common/errors.ts'
-import { requireWritable } from '../../common/out-file.ts'
+import { callError } from '../../base/errors.ts'
+import { requireWritable } from '../../base/files/out-file.ts'
 import {
   areSameLabs,
   findHandInToResume,
@@ -7,11 +7,11 @@ import {
   planHandIn,
   previewHandIn,
   requireResumableHandIn
-} from '../../grade/hand-in/hand-in.ts'
-import { savesState } from '../../grade/hand-in/saved-state.ts'
-import { parseStudent, readStudent, writeStudent } from '../../grade/submission/student.ts'
-import { findInterruptedHandIn } from '../../lab/store/hand-in.ts'
-import { readOpenWorkspace } from '../../lab/store/manifest.ts'
+} from '../../grading/hand-in/hand-in.ts'
+import { savesState } from '../../grading/hand-in/saved-state.ts'
+import { parseStudent, readStudent, writeStudent } from '../../grading/submission/student.ts'
+import { findInterruptedHandIn } from '../../progress/store/hand-in.ts'
+import { readOpenWorkspace } from '../../progress/store/manifest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { handInAndTell } from '../grading/hand-in-output.ts'
 import { remarkOnHandIn } from '../machines/interruptions.ts'

@@ -1,4 +1,4 @@
-import { describeResult } from '../../lab/rollback/question.ts'
+import { describeResult } from '../../testbed/rollback/question.ts'
 import type { CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 

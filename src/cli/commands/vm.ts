@@ -1,12 +1,12 @@
-import { performImport, previewImport, setAside } from '../../backup/import.ts'
-import { callError, environmentError, QuorateError } from '../../common/errors.ts'
-import type { ProgressFiles } from '../../lab/store/progress-files.ts'
-import type { Launcher } from '../../vm/launcher.ts'
-import { loadVmManager } from '../../vm/route.ts'
-import type { VmState } from '../../vm/vm.ts'
+import { callError, environmentError, QuorateError } from '../../base/errors.ts'
+import { performImport, previewImport, setAside } from '../../grading/backup/import.ts'
+import type { ProgressFiles } from '../../progress/store/progress-files.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 import { buildCallInVm, createLauncher } from '../vm/in-vm.ts'
+import type { Launcher } from '../vm/launcher.ts'
+import { loadVmManager } from '../vm/route.ts'
+import type { VmState } from '../vm/vm.ts'
 
 /** @throws call error `vm-on-linux`, or environment error `vm-absent` */
 const requireVm = async (context: CliContext): Promise<{ readonly launcher: Launcher; readonly state: VmState }> => {

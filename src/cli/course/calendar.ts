@@ -1,15 +1,15 @@
 // This module makes the table of `quorate course`: each graded part with its dates, points and share of the grade.
 
+import { stripControl } from '../../base/text/control.ts'
 import type { Course } from '../../course/course.ts'
 import { findDeadline, formatCourseDate } from '../../course/grading/due.ts'
 import { getPartTitle, listGradedParts, sortByLab } from '../../course/grading/parts.ts'
 import type { Language } from '../../i18n/messages.ts'
-import type { Briefing } from '../../lab/store/classroom.ts'
-import { extractAllowance } from '../../score/reductions.ts'
-import { sumTotal } from '../../score/total.ts'
-import { measureWidth } from '../../terminal/cells.ts'
-import { wrapText } from '../../terminal/wrap.ts'
-import { stripControl } from '../../text/control.ts'
+import { extractAllowance } from '../../progress/score/reductions.ts'
+import { sumTotal } from '../../progress/score/total.ts'
+import type { Briefing } from '../../progress/store/classroom.ts'
+import { measureWidth } from '../../render/terminal/cells.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
 import { formatTable } from '../output/table.ts'
 

@@ -2,14 +2,14 @@
 
 import { resolve } from 'node:path'
 import * as z from 'zod'
-import { version } from '../../common/version.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { version } from '../../base/version.ts'
 import type { Course } from '../../course/course.ts'
 import { getWrittenPoints } from '../../course/course.ts'
 import { builtInFolder, isInherited } from '../../course/load/built-in.ts'
 import { loadCourse } from '../../course/load/loader.ts'
-import { readJson, writeJson } from '../../lab/store/files.ts'
-import type { Home } from '../../lab/store/home.ts'
-import { stripControl } from '../../text/control.ts'
+import { readJson, writeJson } from '../../progress/store/files.ts'
+import type { Home } from '../../progress/store/home.ts'
 import type { CliContext } from '../context.ts'
 
 const choiceSchema = z.object({

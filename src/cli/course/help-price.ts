@@ -1,4 +1,4 @@
-import type { HelpOffer } from '../../lab/actions/help.ts'
+import type { HelpOffer } from '../../testbed/actions/help.ts'
 import type { CliContext } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 

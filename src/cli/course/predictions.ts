@@ -1,13 +1,13 @@
 // This module handles predictions on the command line: in a learner's lesson, and in `quiz --skip`.
 
-import { callError } from '../../common/errors.ts'
+import { applyPredictionView, listChoices } from '../../authoring/site/handout.ts'
+import { callError } from '../../base/errors.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { readLessonText } from '../../course/lesson/lesson.ts'
 import { formatQuotation, listPredictions } from '../../course/lesson/predictions.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { isAnswered, skipQuestion } from '../../lab/actions/answers.ts'
-import type { Study } from '../../lab/study/study.ts'
-import { applyPredictionView, listChoices } from '../../site/handout.ts'
+import type { Study } from '../../progress/study/study.ts'
+import { isAnswered, skipQuestion } from '../../testbed/actions/answers.ts'
 import type { CliContext } from '../context.ts'
 
 /** Removes the outcomes of the predictions that are still open from a lesson. */

@@ -1,6 +1,6 @@
-import { QuorateError } from '../../common/errors.ts'
-import { locateHome } from '../../lab/store/home.ts'
-import { openStudy, type Study } from '../../lab/study/study.ts'
+import { QuorateError } from '../../base/errors.ts'
+import { locateHome } from '../../progress/store/home.ts'
+import { openStudy, type Study } from '../../progress/study/study.ts'
 import type { CliContext } from '../context.ts'
 
 /** Opens the course for reading. If another user owns the home, a remark says so, and the course has no progress. */

@@ -1,30 +1,30 @@
 // This module loads the instructor's exceptions for `gradebook` and `regrade`.
 
+import { callError } from '../../base/errors.ts'
 import { findAdjustmentsFile } from '../../class/adjustments.ts'
 import { listRoster } from '../../class/results.ts'
 import { type ClassRegister, readClass } from '../../class/store.ts'
-import { callError } from '../../common/errors.ts'
 import { listGradedParts } from '../../course/grading/parts.ts'
-import { type Adjustment, findTopWeight } from '../../grade/finding.ts'
-import { findAllowance } from '../../grade/gradebook/adjustments.ts'
+import { type Adjustment, findTopWeight } from '../../grading/finding.ts'
+import { findAllowance } from '../../grading/gradebook/adjustments.ts'
 import {
   type AdjustmentsFile,
   parseAdjustments,
   readAdjustments,
   requireNoProblems
-} from '../../grade/gradebook/adjustments-file.ts'
-import { type ComparedSubmission, createStudentKey } from '../../grade/gradebook/compare.ts'
-import type { Inputs } from '../../grade/gradebook/inputs.ts'
-import { gradeSubmission } from '../../grade/gradebook/intake.ts'
-import { toComparable } from '../../grade/gradebook/names.ts'
+} from '../../grading/gradebook/adjustments-file.ts'
+import { type ComparedSubmission, createStudentKey } from '../../grading/gradebook/compare.ts'
+import type { Inputs } from '../../grading/gradebook/inputs.ts'
+import { gradeSubmission } from '../../grading/gradebook/intake.ts'
+import { toComparable } from '../../grading/gradebook/names.ts'
 import {
   createStudentFinder,
   createStudentGuesser,
   type Enrolled,
   type FindStudent
-} from '../../grade/gradebook/roster.ts'
-import { packResult } from '../../grade/report/packed.ts'
-import type { GradingContext } from '../../grade/scoring/regrade.ts'
+} from '../../grading/gradebook/roster.ts'
+import { packResult } from '../../grading/report/packed.ts'
+import type { GradingContext } from '../../grading/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { CliContext } from '../context.ts'
 

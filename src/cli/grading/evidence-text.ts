@@ -1,8 +1,8 @@
-import { nodeNames } from '../../common/topology.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { nodeNames } from '../../base/topology.ts'
 import { findExam, narrowCourseToExam } from '../../course/grading/exam.ts'
-import { type FileContent, gradeSubmission, readSubmission } from '../../grade/gradebook/intake.ts'
-import type { GradingContext } from '../../grade/scoring/regrade.ts'
-import { stripControl } from '../../text/control.ts'
+import { type FileContent, gradeSubmission, readSubmission } from '../../grading/gradebook/intake.ts'
+import type { GradingContext } from '../../grading/scoring/regrade.ts'
 import { formatFullReport, type TextContext } from '../check/check-text.ts'
 
 /** The bar keeps a learner's text from looking like a line of the report. */

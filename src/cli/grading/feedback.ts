@@ -4,21 +4,21 @@ import { constants, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { PassThrough, Readable } from 'node:stream'
 import { ZipFile } from 'yazl'
-import { callError, Interrupted } from '../../common/errors.ts'
-import { makeOutFolder, requireWritable, writeOut } from '../../common/out-file.ts'
-import { privateFileMode } from '../../common/private-file.ts'
-import type { Gradebook, GradebookRow } from '../../grade/gradebook/gradebook.ts'
-import { findUngraded } from '../../grade/gradebook/ungraded.ts'
-import { findUpload } from '../../grade/platforms/uploads.ts'
-import type { ClassPage } from '../../grade/report/class-page.ts'
+import { callError, Interrupted } from '../../base/errors.ts'
+import { makeOutFolder, requireWritable, writeOut } from '../../base/files/out-file.ts'
+import { privateFileMode } from '../../base/files/private-file.ts'
+import { stripControl } from '../../base/text/control.ts'
+import type { Gradebook, GradebookRow } from '../../grading/gradebook/gradebook.ts'
+import { findUngraded } from '../../grading/gradebook/ungraded.ts'
+import { findUpload } from '../../grading/platforms/uploads.ts'
+import type { ClassPage } from '../../grading/report/class-page.ts'
 import {
   adviseOnUpload,
   type FeedbackContext,
   nameFeedback,
   renderFeedbackPage,
   renderUngradedPage
-} from '../../grade/report/feedback.ts'
-import { stripControl } from '../../text/control.ts'
+} from '../../grading/report/feedback.ts'
 import type { CliContext } from '../context.ts'
 
 /** For an archive, the result is the folder into which the archive is unpacked. */

@@ -1,7 +1,7 @@
-import { summarizeFailure } from '../../failure/failure.ts'
-import { outcomeTones } from '../../grade/report/words.ts'
-import type { ExperimentEvent } from '../../lab/experiment/events.ts'
-import { formatElapsed } from '../../text/elapsed.ts'
+import { formatElapsed } from '../../base/text/elapsed.ts'
+import { summarizeFailure } from '../../checks/wording/failure.ts'
+import { outcomeTones } from '../../grading/report/words.ts'
+import type { ExperimentEvent } from '../../testbed/experiment/events.ts'
 import type { CliContext } from '../context.ts'
 
 /** Reports the progress of a grade's experiments. Each start and verdict gets a line. The steps share one line. */

@@ -1,9 +1,9 @@
-import { describeFailure } from '../../failure/failure.ts'
-import { layOutFailure } from '../../failure/rows.ts'
-import type { GradeDocument, GradedItem, GradedLab } from '../../grade/report/document.ts'
-import { describeHelp, explainLostCredit, outcomeTones } from '../../grade/report/words.ts'
-import { measureWidth } from '../../terminal/cells.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { describeFailure } from '../../checks/wording/failure.ts'
+import { layOutFailure } from '../../checks/wording/rows.ts'
+import type { GradeDocument, GradedItem, GradedLab } from '../../grading/report/document.ts'
+import { describeHelp, explainLostCredit, outcomeTones } from '../../grading/report/words.ts'
+import { measureWidth } from '../../render/terminal/cells.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
 
 type Screen = Pick<CliContext, 'messages' | 'locale' | 'paint' | 'columns'>

@@ -1,14 +1,14 @@
-import type { Job } from '../../common/job.ts'
+import type { Job } from '../../base/job.ts'
 import {
   findHandInToResume,
   type PlannedHandIn,
   planHandIn,
   previewHandIn,
   requireResumableHandIn
-} from '../../grade/hand-in/hand-in.ts'
-import { parseStudent } from '../../grade/submission/student.ts'
+} from '../../grading/hand-in/hand-in.ts'
+import { parseStudent } from '../../grading/submission/student.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { createPaint } from '../../terminal/paint.ts'
+import { createPaint } from '../../render/terminal/paint.ts'
 import type { HandInAccess } from '../../tui/frame/ui.ts'
 import type { CliContext } from '../context.ts'
 import { handInAndTell } from './hand-in-output.ts'

@@ -1,17 +1,17 @@
 // This module shows a grade and a hand-in, in a terminal or in the terminal UI.
 
 import { join, resolve } from 'node:path'
-import { makeOutFolder } from '../../common/out-file.ts'
-import { listUnchecked } from '../../grade/finding.ts'
+import { makeOutFolder } from '../../base/files/out-file.ts'
+import { listUnchecked } from '../../grading/finding.ts'
 import {
   type GradeListener,
   type HandInOrder,
   handInWork,
   type WrittenSubmission
-} from '../../grade/hand-in/hand-in.ts'
-import { describeLostPoints } from '../../grade/hand-in/lost-points.ts'
-import { outbox } from '../../vm/route.ts'
+} from '../../grading/hand-in/hand-in.ts'
+import { describeLostPoints } from '../../grading/hand-in/lost-points.ts'
 import type { CliContext } from '../context.ts'
+import { outbox } from '../vm/route.ts'
 import { tellGradeProgress } from './grade-progress.ts'
 
 /** @param warn gets the remarks on the result, but not the remarks on progress */

@@ -1,9 +1,9 @@
 // This module writes the filled tables of learning platforms, and says what has changed in them.
 
-import { keepEarlierFile, writeOut } from '../../common/out-file.ts'
-import { findLateness } from '../../grade/platforms/lateness.ts'
-import type { Filled } from '../../grade/platforms/platforms.ts'
-import { formatTableFile, type TableFile } from '../../grade/table/table-file.ts'
+import { keepEarlierFile, writeOut } from '../../base/files/out-file.ts'
+import { findLateness } from '../../grading/platforms/lateness.ts'
+import type { Filled } from '../../grading/platforms/platforms.ts'
+import { formatTableFile, type TableFile } from '../../grading/table/table-file.ts'
 import type { Messages } from '../../i18n/messages.ts'
 
 export interface WrittenTable extends Filled {

@@ -1,6 +1,6 @@
-import { parseRoster, type Roster } from '../../grade/gradebook/roster.ts'
-import { readTables } from '../../grade/table/table-file.ts'
-import { stripControl } from '../../text/control.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { parseRoster, type Roster } from '../../grading/gradebook/roster.ts'
+import { readTables } from '../../grading/table/table-file.ts'
 import type { CliContext } from '../context.ts'
 import { remarkOnEncodings } from '../output/encoding.ts'
 

@@ -1,10 +1,15 @@
+import { stripControl } from '../../base/text/control.ts'
 import { dropUsualClassFindings } from '../../class/results.ts'
-import { findTopWeight, getWeight } from '../../grade/finding.ts'
-import { type ComparedSubmission, compareSubmissions } from '../../grade/gradebook/compare.ts'
-import { applyDecisions, isOpenEdit, suggestDecisions, suggestEditDecisions } from '../../grade/gradebook/decisions.ts'
-import type { Inputs } from '../../grade/gradebook/inputs.ts'
-import { gradeFilesInPool } from '../../grade/gradebook/pool.ts'
-import { stripControl } from '../../text/control.ts'
+import { findTopWeight, getWeight } from '../../grading/finding.ts'
+import { type ComparedSubmission, compareSubmissions } from '../../grading/gradebook/compare.ts'
+import {
+  applyDecisions,
+  isOpenEdit,
+  suggestDecisions,
+  suggestEditDecisions
+} from '../../grading/gradebook/decisions.ts'
+import type { Inputs } from '../../grading/gradebook/inputs.ts'
+import { gradeFilesInPool } from '../../grading/gradebook/pool.ts'
 import type { CliContext } from '../context.ts'
 import type { Exceptions } from './adjusted.ts'
 

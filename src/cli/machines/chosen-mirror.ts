@@ -1,9 +1,9 @@
 // This module stores the mirror that `--mirror` has chosen.
 
 import * as z from 'zod'
-import { defaultMirror, parseMirror } from '../../common/downloads.ts'
-import { readJson, removeFile, writeJson } from '../../lab/store/files.ts'
-import type { Home } from '../../lab/store/home.ts'
+import { defaultMirror, parseMirror } from '../../base/downloads.ts'
+import { readJson, removeFile, writeJson } from '../../progress/store/files.ts'
+import type { Home } from '../../progress/store/home.ts'
 
 const choiceSchema = z.object({ url: z.string() })
 

@@ -1,12 +1,12 @@
 // This module builds the block of `quorate doctor --report`. The block is always in English, for its readers.
 
-import { version } from '../../common/version.ts'
-import { formatGiB } from '../../engine/amounts.ts'
-import type { DoctorFinding } from '../../engine/engine.ts'
-import type { Host } from '../../engine/host.ts'
-import { readDenials } from '../../engine/unit-trouble.ts'
-import { maskAnyText } from '../../secrets/redact.ts'
-import { stripControl } from '../../text/control.ts'
+import { maskAnyText } from '../../base/secrets/redact.ts'
+import { stripControl } from '../../base/text/control.ts'
+import { version } from '../../base/version.ts'
+import { formatGiB } from '../../engines/amounts.ts'
+import type { DoctorFinding } from '../../engines/engine.ts'
+import type { Host } from '../../engines/host.ts'
+import { readDenials } from '../../engines/unit-trouble.ts'
 
 /** A report must not contain these names. */
 export interface Personal {

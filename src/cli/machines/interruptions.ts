@@ -1,6 +1,6 @@
-import { readRecentSleep, wasRestarted } from '../../lab/host-services/interruptions.ts'
-import { findInterruptedHandIn } from '../../lab/store/hand-in.ts'
-import { countMinutes } from '../../runtime/sleep.ts'
+import { countMinutes } from '../../base/own-process/sleep.ts'
+import { findInterruptedHandIn } from '../../progress/store/hand-in.ts'
+import { readRecentSleep, wasRestarted } from '../../testbed/host-services/interruptions.ts'
 import type { CliContext } from '../context.ts'
 
 /** Remarks on a restart or a sleep of this machine, which may explain the output of the command. */

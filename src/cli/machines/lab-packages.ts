@@ -1,5 +1,5 @@
-import { environmentError, QuorateError } from '../../common/errors.ts'
-import { nodeNames } from '../../common/topology.ts'
+import { environmentError, QuorateError } from '../../base/errors.ts'
+import { nodeNames } from '../../base/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { CliContext } from '../context.ts'
 
@@ -12,8 +12,8 @@ export const tryProvidingPackages = async (context: CliContext, lab: CourseLab):
   const { job, messages } = context
   if (lab.packages.length === 0) return undefined
   // These modules are loaded late, because most labs have no packages of their own.
-  const { withTestbed } = await import('../../lab/machines/session.ts')
-  const { findUnstockedNodes, providePackages } = await import('../../lab/solving/packages.ts')
+  const { withTestbed } = await import('../../testbed/machines/session.ts')
+  const { findUnstockedNodes, providePackages } = await import('../../testbed/solving/packages.ts')
   try {
     const lacking = await withTestbed(context.lab, 'to-read', job, async ({ controllers }) => {
       const isOn = (await controllers.inspect()).some(({ state }) => state === 'running')

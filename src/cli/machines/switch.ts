@@ -1,8 +1,8 @@
 import type { CourseLab } from '../../course/course.ts'
-import type { OnSolve } from '../../lab/solving/solve.ts'
-import type { Study } from '../../lab/study/build-study.ts'
-import { describeWorkspaces } from '../../lab/study/overview.ts'
-import { findSwitchForLab, openStudy } from '../../lab/study/study.ts'
+import type { Study } from '../../progress/study/build-study.ts'
+import { describeWorkspaces } from '../../progress/study/overview.ts'
+import { findSwitchForLab, openStudy } from '../../progress/study/study.ts'
+import type { OnSolve } from '../../testbed/solving/solve.ts'
 import type { CliContext } from '../context.ts'
 
 /** Says which task of which lab the reference solution is doing for a new workspace. */
@@ -23,7 +23,7 @@ export const switchForLab = async (
   const words = context.messages.workspace
   const left = words.name(study.workspace)
   context.remark(target.isNew ? words.building({ left, lab: lab.id }) : words.switching({ left, lab: lab.id }))
-  const { switchToLab } = await import('../../lab/workspace/open-lab.ts')
+  const { switchToLab } = await import('../../testbed/workspace/open-lab.ts')
   await switchToLab(context.lab, lab.id, context.job, tellSolving(context), goesToStart)
   const there = await openStudy(context.home, context.courseFolder)
   for (const line of describeWorkspaces(there, context.messages)) context.remark(line)

@@ -1,5 +1,5 @@
-import { environmentError, type QuorateError } from '../../common/errors.ts'
-import type { DoctorFinding } from '../../engine/engine.ts'
+import { environmentError, type QuorateError } from '../../base/errors.ts'
+import type { DoctorFinding } from '../../engines/engine.ts'
 import type { Messages } from '../../i18n/messages.ts'
 
 /** Makes one error of the findings that keep the setup from installing anything. */

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import type { ReadStream } from 'node:tty'
-import { callError, Interrupted } from '../../common/errors.ts'
-import { pause } from '../../runtime/pause.ts'
+import { callError, Interrupted } from '../../base/errors.ts'
+import { pause } from '../../base/pause.ts'
 import type { CliContext } from '../context.ts'
 
 /** This time, in milliseconds, is longer than the pause between two keys of a person who types. */

@@ -1,5 +1,5 @@
-import { stripControl } from '../../text/control.ts'
-import type { ReadFile } from '../../text/decode.ts'
+import { stripControl } from '../../base/text/control.ts'
+import type { ReadFile } from '../../base/text/decode.ts'
 import type { CliContext } from '../context.ts'
 
 /** A file that is not Unicode may be misread. The remark quotes some words, so that the user can see such a mistake. */

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { toAscii } from '../../terminal/paint.ts'
+import { toAscii } from '../../render/terminal/paint.ts'
 
 /** These functions write the output of the program, in the characters that the terminal can show. */
 export interface Output {

@@ -1,4 +1,4 @@
-import { runInForeground } from '../../process/foreground.ts'
+import { runInForeground } from '../../base/programs/foreground.ts'
 import type { CliContext } from '../context.ts'
 
 /** A shell ends with these codes if it cannot run a program, or does not find the program. */

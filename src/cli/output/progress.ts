@@ -1,9 +1,9 @@
-import type { ProgressEvent, Report } from '../../common/job.ts'
-import { formatStep } from '../../engine/amounts.ts'
+import type { ProgressEvent, Report } from '../../base/job.ts'
+import { formatStep } from '../../engines/amounts.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { drawBar } from '../../terminal/bar.ts'
-import { fitText, measureWidth } from '../../terminal/cells.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import { drawBar } from '../../render/terminal/bar.ts'
+import { fitText, measureWidth } from '../../render/terminal/cells.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
 
 export interface ProgressTarget {
   readonly write: (text: string) => void

@@ -1,4 +1,4 @@
-import { wrapIndented } from '../../terminal/wrap.ts'
+import { wrapIndented } from '../../render/terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
 
 /** Writes remarks. In a terminal, the lines break between words. */

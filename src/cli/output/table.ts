@@ -1,4 +1,4 @@
-import { measureWidth } from '../../terminal/cells.ts'
+import { measureWidth } from '../../render/terminal/cells.ts'
 
 /** Aligns rows in columns. Widths are measured in terminal cells, so a Chinese character takes two cells. */
 export const formatTable = (rows: readonly (readonly string[])[]): string[] => {

@@ -1,14 +1,14 @@
 // In `export` and `import`, the progress is inside the virtual machine, but the file and the chosen course are outside.
 
 import { existsSync } from 'node:fs'
-import { readBackup } from '../../backup/file.ts'
-import { exitCodeOf } from '../../common/errors.ts'
-import { getHomeFileName } from '../../lab/store/progress-files.ts'
-import type { Launcher } from '../../vm/launcher.ts'
+import { exitCodeOf } from '../../base/errors.ts'
+import { readBackup } from '../../grading/backup/file.ts'
+import { getHomeFileName } from '../../progress/store/progress-files.ts'
 import { saveExport } from '../commands/export.ts'
 import { describeCourseChange, findBackupCourse } from '../commands/import.ts'
 import type { CliContext } from '../context.ts'
 import { chooseCourse } from '../course/chosen-course.ts'
+import type { Launcher } from './launcher.ts'
 
 /** Makes a call of the Quorate in the machine, and copies its course there. */
 export type CallInside = (args: readonly string[], courseFolder?: string) => Promise<readonly string[]>

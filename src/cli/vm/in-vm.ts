@@ -1,18 +1,18 @@
 // This module passes a call on to the Quorate in the virtual machine.
 
 import { resolve } from 'node:path'
-import { passMirror } from '../../common/downloads.ts'
-import { environmentError, exitCodeOf, QuorateError } from '../../common/errors.ts'
-import { writeOut } from '../../common/out-file.ts'
+import { passMirror } from '../../base/downloads.ts'
+import { environmentError, exitCodeOf, QuorateError } from '../../base/errors.ts'
+import { writeOut } from '../../base/files/out-file.ts'
+import { getInvocation } from '../../base/own-process/invocation.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
-import { listAllSnapshots, readManifest } from '../../lab/store/manifest.ts'
-import { getInvocation } from '../../runtime/invocation.ts'
-import { Launcher } from '../../vm/launcher.ts'
-import { changeOptions, hasApt, type Output, outbox, redirectOutputs, routeCommand } from '../../vm/route.ts'
-import type { VmManager } from '../../vm/vm.ts'
+import { listAllSnapshots, readManifest } from '../../progress/store/manifest.ts'
 import type { CliContext } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 import type { CallInside } from './backup-in-vm.ts'
+import { Launcher } from './launcher.ts'
+import { changeOptions, hasApt, type Output, outbox, redirectOutputs, routeCommand } from './route.ts'
+import type { VmManager } from './vm.ts'
 
 export const createLauncher = ({ home, paint, remark }: CliContext, manager: VmManager): Launcher =>
   new Launcher(manager, home, (call) => remark(paint('quiet', `$ ${call}`)))
@@ -133,7 +133,7 @@ export const runInVm = async (
       const { loadCourse } = await import('../../course/load/loader.ts')
       // The rule is only for a warning, so a broken course must not keep the file from the learner.
       const loaded = await loadCourse(context.courseFolder).catch(() => undefined)
-      const notes = await (await import('../../grade/hand-in/submission-file.ts')).writeSubmissionFile(
+      const notes = await (await import('../../grading/hand-in/submission-file.ts')).writeSubmissionFile(
         output.outside,
         content,
         context.messages,

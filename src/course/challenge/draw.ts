@@ -1,4 +1,4 @@
-import { shuffleItems } from '../../common/draw.ts'
+import { shuffleItems } from '../../base/draw.ts'
 import type { LabFile, MistakeDefinition } from '../schema/lab.ts'
 import { listRepairs, type Repair } from './repairs.ts'
 

@@ -1,6 +1,6 @@
 // This module lists the mistakes that a repair may begin with, and the complaints that the learner gets about them.
 
-import { nodeNames } from '../../common/topology.ts'
+import { nodeNames } from '../../base/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Complaint, LabFile, MistakeDefinition } from '../schema/lab.ts'
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 import type { Language, Locale } from '../../i18n/messages.ts'
 import type { CourseLab, Lesson } from '../course.ts'
 import { parseLesson, readInLanguage } from '../lesson/lesson.ts'

@@ -1,6 +1,6 @@
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
+import { findNearest } from '../../base/text/nearest.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { findNearest } from '../../text/nearest.ts'
 import { type Course, type CourseLab, listNeededLabs } from '../course.ts'
 import { type CoursePlace, resolveCoursePath } from '../load/built-in.ts'
 import { fillPlaceholders, type Values } from '../variables.ts'

@@ -1,6 +1,6 @@
 import type * as z from 'zod'
-import { callError } from '../../common/errors.ts'
-import { readText } from '../../text/read-text.ts'
+import { callError } from '../../base/errors.ts'
+import { readText } from '../../base/files/read-text.ts'
 import type { Course } from '../course.ts'
 import { describeUnreadable } from '../load/files.ts'
 import { type Problem, prepareProblemsForDisplay } from '../load/problem.ts'

@@ -1,7 +1,7 @@
 // This module reads and formats the dates of a course.
 
 import { join } from 'node:path'
-import { callError } from '../../common/errors.ts'
+import { callError } from '../../base/errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Course } from '../course.ts'
 import type { Grading } from '../schema/course.ts'

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { parseCodeInfo } from '../../text/code-kind.ts'
+import { parseCodeInfo } from '../../base/text/code-kind.ts'
 import { findCodeBlocks, splitLessonLines } from './lesson.ts'
 
 /**

@@ -1,7 +1,7 @@
 // This module lists the blocks of a lesson that are typed on controllers. The command log refers to these blocks.
 
-import type { NodeName } from '../../common/topology.ts'
-import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
+import { gapMark, parseCodeInfo } from '../../base/text/code-kind.ts'
+import type { NodeName } from '../../base/topology.ts'
 import type { Course, CourseLab } from '../course.ts'
 import { fillPlaceholders, maskValues, type Values } from '../variables.ts'
 import { addBlockIds } from './block-ids.ts'

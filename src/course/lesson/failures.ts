@@ -1,6 +1,6 @@
 // This module finds the failures in the command log that still count.
 
-import { type NodeName, nodeNames } from '../../common/topology.ts'
+import { type NodeName, nodeNames } from '../../base/topology.ts'
 import type { LessonBlock } from './blocks.ts'
 import { changesController } from './changes.ts'
 import type { CommandLog, ShellRun } from './shell-runs.ts'

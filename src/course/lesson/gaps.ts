@@ -1,6 +1,6 @@
 // A lesson leaves gaps in its code to the learner, written `[?answer?]`, and whole blocks with the word `hint`.
 
-import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
+import { gapMark, parseCodeInfo } from '../../base/text/code-kind.ts'
 import type { LessonSection } from '../course.ts'
 import type { TaskDefinition } from '../schema/lab.ts'
 import { findCodeBlocks, splitLessonLines } from './lesson.ts'

@@ -1,6 +1,6 @@
 // This module decides which host blocks the UI runs. A course is not trusted, so no lab host's shell sees a block.
 
-import { hasGap } from '../../text/code-kind.ts'
+import { hasGap } from '../../base/text/code-kind.ts'
 import { parseScript } from '../lint/shell.ts'
 
 /** These commands work only on the learner's controllers and progress, and ask before they replace any work. */

@@ -1,6 +1,6 @@
 // Instructions in a lesson tell `verify --lesson` what a learner does without a block. Learners do not see them.
 
-import { isNodeName, type NodeName, nodeNames } from '../../common/topology.ts'
+import { isNodeName, type NodeName, nodeNames } from '../../base/topology.ts'
 
 /** An action is something that the learner does between two blocks. */
 export type Action =

@@ -1,7 +1,7 @@
 // This module turns a lesson into the steps that a learner takes, page by page.
 
-import type { NodeName } from '../../common/topology.ts'
-import { parseCodeInfo } from '../../text/code-kind.ts'
+import { parseCodeInfo } from '../../base/text/code-kind.ts'
+import type { NodeName } from '../../base/topology.ts'
 import type { CourseLab } from '../course.ts'
 import { addBlockIds } from './block-ids.ts'
 import { type Action, type BlockOptions, parseInstruction } from './instructions.ts'

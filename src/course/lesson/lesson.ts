@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { callError, QuorateError } from '../../common/errors.ts'
+import { callError, QuorateError } from '../../base/errors.ts'
+import { readText } from '../../base/files/read-text.ts'
+import { stripEscapes } from '../../base/text/control.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
-import { stripEscapes } from '../../text/control.ts'
-import { readText } from '../../text/read-text.ts'
 import type { CourseLab, Lesson, LessonSection } from '../course.ts'
 
 export const getLessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>

@@ -1,7 +1,7 @@
 // This module estimates the time that a lesson takes. docs/reference/lab-format.md states the method.
 
-import { sceneLine } from '../../quorum-model/scene.ts'
-import { parseCodeInfo } from '../../text/code-kind.ts'
+import { parseCodeInfo } from '../../base/text/code-kind.ts'
+import { sceneLine } from '../quorum-model/scene.ts'
 import type { Question } from '../schema/question.ts'
 import { gap, hideAnswers } from './gaps.ts'
 import { findCodeBlocks, parseLesson } from './lesson.ts'

@@ -1,7 +1,7 @@
 // A lesson asks before it tells. `<!-- predict ID -->` stands for a question of the lab, and the text between
 // `<!-- outcome -->` and `<!-- end -->` tells what happens.
 
-import { parseCodeInfo } from '../../text/code-kind.ts'
+import { parseCodeInfo } from '../../base/text/code-kind.ts'
 import type { Question } from '../schema/question.ts'
 import { sectionHeading, splitLessonLines } from './lesson.ts'
 

@@ -1,7 +1,7 @@
 // These types describe the command log, which has the commands that the UI's shells have seen on a controller.
 
 import { hash } from 'node:crypto'
-import type { NodeName } from '../../common/topology.ts'
+import type { NodeName } from '../../base/topology.ts'
 
 /** A run is a block of a lesson, a typed command that changes something, or the reference solution of a task. */
 export interface ShellRun {

@@ -1,4 +1,4 @@
-import { decodeText, type ReadFile } from '../../text/decode.ts'
+import { decodeText, type ReadFile } from '../../base/text/decode.ts'
 import { isCourseText, readCourseFileBytes } from '../load/files.ts'
 import { listCourseFiles } from '../parts-of-folder.ts'
 

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
+import { readText } from '../../base/files/read-text.ts'
 import { avoidedWords } from '../../i18n/zh-CN/glossary.ts'
-import { readText } from '../../text/read-text.ts'
 import { findCodeBlocks } from '../lesson/lesson.ts'
 import type { WordAdvice } from '../load/problem.ts'
 import { readSources } from '../load/sources.ts'

@@ -1,5 +1,4 @@
-import { findScene, sceneForm, sceneLine } from '../../quorum-model/scene.ts'
-import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
+import { gapMark, parseCodeInfo } from '../../base/text/code-kind.ts'
 import { gap } from '../lesson/gaps.ts'
 import { findCodeBlocks, sectionHeading, splitLessonLines } from '../lesson/lesson.ts'
 import { listBrokenOptional, optionalForm } from '../lesson/optional.ts'
@@ -7,6 +6,7 @@ import { markerForms, splitAtPredictions } from '../lesson/predictions.ts'
 import { splitAtVariants, variantForms } from '../lesson/variants.ts'
 import type { SourceLocation } from '../load/problem.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
+import { findScene, sceneForm, sceneLine } from '../quorum-model/scene.ts'
 import type { Question } from '../schema/question.ts'
 
 /** Checks the markers of predictions in a lesson. */

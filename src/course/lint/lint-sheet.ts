@@ -1,4 +1,4 @@
-import { buildTopology, defaultPrefix, nodeNames } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix, nodeNames } from '../../base/topology.ts'
 import { findBuiltTask, turnIntoChallenge } from '../challenge/challenge.ts'
 import { selectSheetText, splitSheet } from '../challenge/sheet.ts'
 import { type CourseLab, isExperiment } from '../course.ts'

@@ -1,4 +1,4 @@
-import { buildTopology, defaultPrefix } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix } from '../../base/topology.ts'
 import { type Locale, type LocalizedText, locales } from '../../i18n/messages.ts'
 import { expectationsOfChecks, isExperiment, listCourseLanguages } from '../course.ts'
 import { evaluateFormula, listFormulaVariables, NotAFormula, parseFormula } from '../formula.ts'

@@ -1,4 +1,4 @@
-import { findNearest } from '../../text/nearest.ts'
+import { findNearest } from '../../base/text/nearest.ts'
 import { isExperiment, isOfQuestions, listFactChecks } from '../course.ts'
 import { readDrills } from '../drills/read.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { callError } from '../../common/errors.ts'
-import { readText } from '../../text/read-text.ts'
+import { callError } from '../../base/errors.ts'
+import { readText } from '../../base/files/read-text.ts'
 import { prepareProblemsForDisplay } from '../load/problem.ts'
 import type { CourseFile } from '../schema/course.ts'
 

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { rootFolder } from '../../common/root.ts'
+import { rootFolder } from '../../base/root.ts'
 
 export const builtInFolder = join(rootFolder, 'labs')
 

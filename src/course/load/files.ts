@@ -2,9 +2,9 @@
 
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { getMessage, isSystemError } from '../../common/errors.ts'
-import { isOversized, requireSize, sizeLimits } from '../../common/in-file.ts'
-import { isLeftBehind } from '../../common/left-behind.ts'
+import { getMessage, isSystemError } from '../../base/errors.ts'
+import { isOversized, requireSize, sizeLimits } from '../../base/files/in-file.ts'
+import { isLeftBehind } from '../../base/files/left-behind.ts'
 import type { Problem } from './problem.ts'
 
 /** Lists the sorted names in a folder, without what systems and editors leave behind. A missing folder is empty. */

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { callError } from '../../common/errors.ts'
-import { writePrivateFile } from '../../common/private-file.ts'
+import { callError } from '../../base/errors.ts'
+import { writePrivateFile } from '../../base/files/private-file.ts'
 import type { Course } from '../course.ts'
 import { prepareProblemsForDisplay } from './problem.ts'
 import {

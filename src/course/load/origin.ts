@@ -1,9 +1,9 @@
 // This module says where the course in use comes from.
 
 import { basename, dirname, resolve } from 'node:path'
-import { isInDesk } from '../../common/desk.ts'
+import { isInDesk } from '../../base/desk.ts'
+import { stripControl } from '../../base/text/control.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { stripControl } from '../../text/control.ts'
 import { builtInFolder } from './built-in.ts'
 
 /** Resolves a course that a person has named by its folder, by its `course.yaml`, or as `built-in`. */

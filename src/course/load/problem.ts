@@ -1,5 +1,5 @@
+import { stripControl } from '../../base/text/control.ts'
 import type { Locale } from '../../i18n/locales.ts'
-import { stripControl } from '../../text/control.ts'
 
 /** A location is a position in a file of a course, or the whole file. Lines and columns count from 1. */
 export interface SourceLocation {

@@ -1,4 +1,4 @@
-import { findNearest } from '../../text/nearest.ts'
+import { findNearest } from '../../base/text/nearest.ts'
 import type { ProblemDetail, Referent, SourceLocation } from './problem.ts'
 
 export type ReportProblem = (place: SourceLocation, detail: ProblemDetail) => void

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path'
-import { callError } from '../../common/errors.ts'
-import { readText } from '../../text/read-text.ts'
+import { callError } from '../../base/errors.ts'
+import { readText } from '../../base/files/read-text.ts'
 import { builtInFolder } from './built-in.ts'
 import { describeUnreadable, listFolderNames, readCourseFileBytes } from './files.ts'
 import type { Problem } from './problem.ts'
@@ -173,7 +173,7 @@ export const decodeSources = async ({
   experiments,
   files
 }: CourseBytes): Promise<CourseSources> => {
-  const { decodeText } = await import('../../text/decode.ts')
+  const { decodeText } = await import('../../base/text/decode.ts')
   const problems: Problem[] = []
   const decode = (file: string, mend = asTyped): readonly SourceFile[] => {
     const content = files.get(file) ?? readBytes(file)

@@ -1,9 +1,9 @@
 import { type Document, isAlias, isMap, isNode, isScalar, LineCounter, type Node, visit } from 'yaml'
 import * as z from 'zod'
-import { getMessage } from '../../common/errors.ts'
-import { remember } from '../../runtime/remember.ts'
-import { stripEscapes } from '../../text/control.ts'
-import { findNearest } from '../../text/nearest.ts'
+import { getMessage } from '../../base/errors.ts'
+import { remember } from '../../base/remember.ts'
+import { stripEscapes } from '../../base/text/control.ts'
+import { findNearest } from '../../base/text/nearest.ts'
 import {
   type Expected,
   type Form,

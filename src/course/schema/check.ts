@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { hostServices } from '../../common/topology.ts'
+import { hostServices } from '../../base/topology.ts'
 import type { LocalizedText } from '../../i18n/messages.ts'
 import { bound, expectation } from './matcher.ts'
 import { duration, form, id, nodeName, quorateVersion, script, text } from './values.ts'

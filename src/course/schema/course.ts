@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { releases } from '../../common/release.ts'
+import { releases } from '../../base/release.ts'
 import { locales } from '../../i18n/locales.ts'
 import { parseChallengeName } from '../challenge/kinds.ts'
 import { isTimeZone, parseMoment } from '../grading/moment.ts'

@@ -1,7 +1,7 @@
 // The files of the folder `experiments` define what the experiments of all labs of a course share.
 
 import * as z from 'zod'
-import { systemIds } from '../../probe/live/systems.ts'
+import { systemIds } from '../../probes/live/systems.ts'
 import { step } from './check.ts'
 import { duration, id, text } from './values.ts'
 

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { releases } from '../../common/release.ts'
+import { releases } from '../../base/release.ts'
 import { type CheckDefinition, check } from './check.ts'
 import { question } from './question.ts'
 import { form, id, nodeName, packageName, script, text } from './values.ts'

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { nodeNames } from '../../common/topology.ts'
+import { nodeNames } from '../../base/topology.ts'
 import type { Form } from '../load/problem.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { Wait } from '../../common/job.ts'
-import type { Damage } from '../../probe/live/damage.ts'
+import type { Wait } from '../../base/job.ts'
+import type { Damage } from '../../probes/live/damage.ts'
 
 type Words = (subjects: string, node: string) => string
 

@@ -1,5 +1,5 @@
-import type { RecordingFault } from '../../prove/recording/fault.ts'
-import type { StatusCounts } from '../../prove/recording/status.ts'
+import type { RecordingFault } from '../../authoring/proofs/recording/fault.ts'
+import type { StatusCounts } from '../../authoring/proofs/recording/status.ts'
 
 /** These texts are for `verify --record` and `verify --replay`. */
 export const recordings = {

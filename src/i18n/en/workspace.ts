@@ -1,4 +1,4 @@
-import type { WorkspaceKind } from '../../lab/store/workspace-id.ts'
+import type { WorkspaceKind } from '../../progress/store/workspace-id.ts'
 
 export interface NamedWorkspace {
   readonly kind: WorkspaceKind

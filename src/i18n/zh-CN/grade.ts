@@ -1,4 +1,4 @@
-import type { StartedAgain } from '../../common/job.ts'
+import type { StartedAgain } from '../../base/job.ts'
 import type {
   Adjustment,
   AdjustmentMistake,
@@ -6,7 +6,7 @@ import type {
   FinalEvent,
   FindingCode,
   SubmissionFinding
-} from '../../grade/finding.ts'
+} from '../../grading/finding.ts'
 import { formatDelay } from '../delay.ts'
 import { plainMoment } from '../moment.ts'
 

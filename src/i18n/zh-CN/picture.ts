@@ -1,4 +1,4 @@
-import type { PictureNode } from '../../picture/state.ts'
+import type { PictureNode } from '../../render/picture/state.ts'
 
 const spokenStates = {
   running: '正在运行',

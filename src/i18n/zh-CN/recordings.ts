@@ -1,5 +1,5 @@
-import type { RecordingFault } from '../../prove/recording/fault.ts'
-import type { StatusCounts } from '../../prove/recording/status.ts'
+import type { RecordingFault } from '../../authoring/proofs/recording/fault.ts'
+import type { StatusCounts } from '../../authoring/proofs/recording/status.ts'
 
 export const recordings = {
   question: (count: number) => `需要录制 ${count} 个状态。为此会新建三个控制节点，你自己的实验环境不受影响。继续吗？`,

@@ -1,13 +1,13 @@
 // This module shows a learner's screen without Ink, which would turn the watcher's keys into names and lose some.
 
 import type { ReadStream, WriteStream } from 'node:tty'
+import { getWindowSize } from '../../base/own-process/window-size.ts'
+import { pause } from '../../base/pause.ts'
 import type { DeskScreen, NoScreen, ScreenWatch, Typing } from '../../class/room/screen.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { pause } from '../../runtime/pause.ts'
-import { getWindowSize } from '../../runtime/window-size.ts'
-import { fitText } from '../../terminal/cells.ts'
-import { type Paint, toAsciiInPlace } from '../../terminal/paint.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { fitText } from '../../render/terminal/cells.ts'
+import { type Paint, toAsciiInPlace } from '../../render/terminal/paint.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 import { detectDepth } from '../shell/colors.ts'
 import { ScreenCopy, type Viewport } from './screen-copy.ts'
 

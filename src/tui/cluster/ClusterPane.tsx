@@ -1,5 +1,5 @@
 import { type ReactElement, useEffect, useMemo } from 'react'
-import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
+import type { LiveSnapshot } from '../../testbed/live/live-snapshot.ts'
 import type { Size } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'

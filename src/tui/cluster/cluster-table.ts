@@ -1,16 +1,5 @@
-import { type NodeName, nodeNames } from '../../common/topology.ts'
+import { type NodeName, nodeNames } from '../../base/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { isOpen } from '../../lab/host-services/pager.ts'
-import type { LiveEvent, ServiceWord } from '../../lab/live/change.ts'
-import { describePhrase, nameSystem } from '../../lab/live/event-words.ts'
-import { doesAnswer } from '../../lab/live/live-events.ts'
-import {
-  findClusterView,
-  findSample,
-  type LiveNode,
-  type LiveSnapshot,
-  listVipHolders
-} from '../../lab/live/live-snapshot.ts'
 import {
   bad,
   type Cell as CellOf,
@@ -19,9 +8,20 @@ import {
   type Phrase,
   quiet,
   warning
-} from '../../probe/live/live-system.ts'
-import { getMainAnswer, keepParsedAnswers } from '../../probe/live/sample.ts'
-import { getLiveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
+} from '../../probes/live/live-system.ts'
+import { getMainAnswer, keepParsedAnswers } from '../../probes/live/sample.ts'
+import { getLiveSystem, type SystemId, systemIds } from '../../probes/live/systems.ts'
+import { isOpen } from '../../testbed/host-services/pager.ts'
+import type { LiveEvent, ServiceWord } from '../../testbed/live/change.ts'
+import { describePhrase, nameSystem } from '../../testbed/live/event-words.ts'
+import { doesAnswer } from '../../testbed/live/live-events.ts'
+import {
+  findClusterView,
+  findSample,
+  type LiveNode,
+  type LiveSnapshot,
+  listVipHolders
+} from '../../testbed/live/live-snapshot.ts'
 
 /** This cell is in the language of the learner. */
 type Cell = CellOf<string>

@@ -1,12 +1,12 @@
 import type { Language, Messages } from '../../i18n/messages.ts'
-import { readClusterState } from '../../lab/live/cluster-state.ts'
-import { describeState } from '../../lab/live/cluster-words.ts'
-import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
-import { drawPicture } from '../../picture/picture.ts'
-import type { Picture } from '../../picture/state.ts'
-import { fitText } from '../../terminal/cells.ts'
-import type { Paint } from '../../terminal/paint.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { drawPicture } from '../../render/picture/picture.ts'
+import type { Picture } from '../../render/picture/state.ts'
+import { fitText } from '../../render/terminal/cells.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
+import { readClusterState } from '../../testbed/live/cluster-state.ts'
+import { describeState } from '../../testbed/live/cluster-words.ts'
+import type { LiveSnapshot } from '../../testbed/live/live-snapshot.ts'
 
 export const drawPictureRows = (
   picture: Picture,

@@ -1,5 +1,5 @@
 import { useEffect, useSyncExternalStore } from 'react'
-import { type LiveSnapshot, makeFingerprint, noSnapshot } from '../../lab/live/live-snapshot.ts'
+import { type LiveSnapshot, makeFingerprint, noSnapshot } from '../../testbed/live/live-snapshot.ts'
 import type { Ui } from '../frame/ui.ts'
 
 const noChange = (): (() => void) => () => undefined

@@ -1,9 +1,9 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Language } from '../../i18n/messages.ts'
-import type { Today } from '../../lab/challenge/today.ts'
-import type { Study } from '../../lab/study/study.ts'
-import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import type { Study } from '../../progress/study/study.ts'
+import { fitExactly, fitText, measureWidth } from '../../render/terminal/cells.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
+import type { Today } from '../../testbed/challenge/today.ts'
 
 export interface PageOfLesson {
   /** Pages are numbered from 1. */

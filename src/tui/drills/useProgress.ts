@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
-import type { DrillAnswer } from '../../client/measure/log.ts'
-import type { Timeline } from '../../client/measure/timeline.ts'
-import type { LiveDrill } from '../../drill/run/live.ts'
-import { readLiveDrill } from '../../lab/store/drill.ts'
-import { readManifest } from '../../lab/store/manifest.ts'
-import { pause } from '../../runtime/pause.ts'
+import { pause } from '../../base/pause.ts'
+import type { DrillAnswer } from '../../checks/outages/log.ts'
+import type { Timeline } from '../../checks/outages/timeline.ts'
+import { readLiveDrill } from '../../progress/store/drill.ts'
+import { readManifest } from '../../progress/store/manifest.ts'
+import type { LiveDrill } from '../../testbed/drills/live.ts'
 import { useUi } from '../frame/ui.ts'
 
 /** The progress of the running drill comes from its log. */

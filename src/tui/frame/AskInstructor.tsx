@@ -1,6 +1,6 @@
 import { usePaste } from 'ink'
 import { type ReactElement, useEffect, useState } from 'react'
-import { type Hand, lowerHand, maxQuestionLength, raiseHand, readHand } from '../../lab/store/classroom.ts'
+import { type Hand, lowerHand, maxQuestionLength, raiseHand, readHand } from '../../progress/store/classroom.ts'
 import { Dialog } from './Dialog.tsx'
 import { editLine, toLine } from './edit-line.ts'
 import { useUi } from './ui.ts'

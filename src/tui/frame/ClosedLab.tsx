@@ -1,5 +1,5 @@
 import { type ReactElement, useRef } from 'react'
-import type { QuorateError } from '../../common/errors.ts'
+import type { QuorateError } from '../../base/errors.ts'
 import { Dialog } from './Dialog.tsx'
 import { useUi } from './ui.ts'
 

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../render/terminal/cells.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { listRefusedCommands } from './refused-keys.ts'

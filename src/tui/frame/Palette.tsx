@@ -1,6 +1,6 @@
 import { useCursor } from 'ink'
 import { type ReactElement, useState } from 'react'
-import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../render/terminal/cells.ts'
 import { editLine } from './edit-line.ts'
 import { type CommandHandlers, type KeyScope, nameKey, spellKeys } from './keys.ts'
 import { findFirstRow } from './layout.ts'

@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
 import type { ReactElement } from 'react'
-import { toAsciiInPlace } from '../../terminal/paint.ts'
+import { toAsciiInPlace } from '../../render/terminal/paint.ts'
 import type { Size } from './layout.ts'
 import { useUi } from './ui.ts'
 

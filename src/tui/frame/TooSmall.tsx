@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
-import { wrapText } from '../../terminal/wrap.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 import { leastSize } from './layout.ts'
 import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'

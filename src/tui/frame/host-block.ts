@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import type { ReadStream, WriteStream } from 'node:tty'
 import type { Language, Locale } from '../../i18n/messages.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
 
 /** A call is a line of a block as the lesson shows it, with its arguments for Quorate. */
 export interface HostCall {

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import type { ReadStream } from 'node:tty'
-import { removeAnswers } from '../../terminal/background.ts'
-import { type MouseAct, MouseReader } from '../../terminal/mouse.ts'
+import { removeAnswers } from '../../render/terminal/background.ts'
+import { type MouseAct, MouseReader } from '../../render/terminal/mouse.ts'
 
 /** The keyboard delivers the input of the terminal to Ink and to shells. */
 export interface Keyboard {

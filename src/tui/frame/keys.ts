@@ -1,6 +1,6 @@
 import type { Key } from 'ink'
-import { isInDesk } from '../../common/desk.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import { isInDesk } from '../../base/desk.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
 
 /** A scope gives keys their meaning. It is a screen, or a pane that takes keys of its own. */
 export type KeyScope =

@@ -1,5 +1,5 @@
-import type { ProgressStep, Report } from '../../common/job.ts'
-import type { TestbedConnection } from '../../lab/connection/connection.ts'
+import type { ProgressStep, Report } from '../../base/job.ts'
+import type { TestbedConnection } from '../../testbed/connection/connection.ts'
 
 /** The UI connects to the testbed when the connection is first needed, and again after a failure. */
 export interface MachineAccess {

@@ -1,9 +1,9 @@
-import { toOneLine } from '../../check/text.ts'
-import { type ErrorCode, getMessage, QuorateError } from '../../common/errors.ts'
+import { type ErrorCode, getMessage, QuorateError } from '../../base/errors.ts'
+import { toOneLine } from '../../checks/judge/text.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fitText } from '../../terminal/cells.ts'
-import type { Paint, Tone } from '../../terminal/paint.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { fitText } from '../../render/terminal/cells.ts'
+import type { Paint, Tone } from '../../render/terminal/paint.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 
 /** A notice is a message above the row of keys. */
 export interface Notice {

@@ -1,5 +1,5 @@
 import type { Messages } from '../../i18n/messages.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
 import { type KeyScope, listBindings, type UiCommand } from './keys.ts'
 
 /** A choice is a command in the palette. */

@@ -1,5 +1,5 @@
-import type { Home } from '../../lab/store/home.ts'
-import { type Places, writePlaces } from '../../lab/store/places.ts'
+import type { Home } from '../../progress/store/home.ts'
+import { type Places, writePlaces } from '../../progress/store/places.ts'
 
 /** The places are written after this many milliseconds, so that further changes can join the write. */
 const rest = 2000

@@ -1,5 +1,5 @@
-import { isInExamDesk } from '../../common/desk.ts'
-import type { Study } from '../../lab/study/build-study.ts'
+import { isInExamDesk } from '../../base/desk.ts'
+import type { Study } from '../../progress/study/build-study.ts'
 import type { UiCommand } from './keys.ts'
 
 /** Lists the commands that the rules of the open workspace refuse. No screen offers the keys of these commands. */

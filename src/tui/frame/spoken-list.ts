@@ -1,5 +1,5 @@
 import type { Messages } from '../../i18n/messages.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 
 /** A list has its rows, and the first row of its chosen item. */
 export interface ListRows {

@@ -1,7 +1,7 @@
-import type { Outcome } from '../../check/outcome.ts'
-import type { TaskState } from '../../check/task-state.ts'
-import type { ShownState } from '../../score/progress.ts'
-import type { Tone } from '../../terminal/paint.ts'
+import type { Outcome } from '../../checks/judge/outcome.ts'
+import type { TaskState } from '../../checks/judge/task-state.ts'
+import type { ShownState } from '../../progress/score/progress.ts'
+import type { Tone } from '../../render/terminal/paint.ts'
 
 /** The sign is enough to tell icons apart on a terminal without colour. */
 export interface Icon {

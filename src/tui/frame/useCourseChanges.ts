@@ -1,8 +1,8 @@
 import { realpath } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type Dispatch, type SetStateAction, useEffect, useRef } from 'react'
-import { findClosedParts } from '../../lab/study/schedule.ts'
-import { openStudy, type Study } from '../../lab/study/study.ts'
+import { findClosedParts } from '../../progress/study/schedule.ts'
+import { openStudy, type Study } from '../../progress/study/study.ts'
 import type { UiServices } from './ui.ts'
 
 /** The period is in milliseconds. */

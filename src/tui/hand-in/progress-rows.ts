@@ -1,7 +1,7 @@
+import { formatElapsed } from '../../base/text/elapsed.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import type { Paint } from '../../terminal/paint.ts'
-import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
-import { formatElapsed } from '../../text/elapsed.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
+import { wrapIndented, wrapText } from '../../render/terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
 
 export interface HandInProgress {

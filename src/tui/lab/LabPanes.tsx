@@ -1,6 +1,6 @@
 import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { NodeName } from '../../common/topology.ts'
-import type { MouseAct } from '../../terminal/mouse.ts'
+import type { NodeName } from '../../base/topology.ts'
+import type { MouseAct } from '../../render/terminal/mouse.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'

@@ -1,8 +1,8 @@
 import { type ReactElement, useState } from 'react'
-import { describeMoment, toPicture } from '../../quorum-model/describe.ts'
-import { isGoalReached, type Scene } from '../../quorum-model/goal.ts'
-import { beginPlay, buildMenu, getPresentMoment, moveInTime } from '../../quorum-model/play.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { describeMoment, toPicture } from '../../course/quorum-model/describe.ts'
+import { isGoalReached, type Scene } from '../../course/quorum-model/goal.ts'
+import { beginPlay, buildMenu, getPresentMoment, moveInTime } from '../../course/quorum-model/play.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 import { PictureScreen } from '../cluster/PictureScreen.tsx'
 import { useUi } from '../frame/ui.ts'
 

@@ -1,10 +1,10 @@
 // This module binds the keys that choose, type and copy the blocks of code in a lesson.
 
-import type { ShellFinding } from '../../check/finding.ts'
-import { type NodeName, nodeNames } from '../../common/topology.ts'
+import { hasGap } from '../../base/text/code-kind.ts'
+import { type NodeName, nodeNames } from '../../base/topology.ts'
+import type { ShellFinding } from '../../checks/judge/finding.ts'
 import { isOfQuestions } from '../../course/course.ts'
-import type { PlacedCode } from '../../markdown/render.ts'
-import { hasGap } from '../../text/code-kind.ts'
+import type { PlacedCode } from '../../render/markdown/render.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'

@@ -1,11 +1,11 @@
 // Before the UI types a block, it asks for the controller, and for the text of each gap.
 
-import type { NodeName } from '../../common/topology.ts'
+import { gapMark, hasGap, splitAtGaps } from '../../base/text/code-kind.ts'
+import type { NodeName } from '../../base/topology.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fitEnd, fitText, measureWidth } from '../../terminal/cells.ts'
-import type { Paint } from '../../terminal/paint.ts'
-import type { CodeBlock } from '../../terminal/wrap.ts'
-import { gapMark, hasGap, splitAtGaps } from '../../text/code-kind.ts'
+import { fitEnd, fitText, measureWidth } from '../../render/terminal/cells.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
+import type { CodeBlock } from '../../render/terminal/wrap.ts'
 import { cursorSign } from '../frame/theme.ts'
 
 export interface KeyedBlock extends CodeBlock {

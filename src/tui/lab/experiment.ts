@@ -1,7 +1,7 @@
-import type { CheckResult, LabResult } from '../../check/outcome.ts'
+import type { CheckResult, LabResult } from '../../checks/judge/outcome.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
-import type { ExperimentEvent } from '../../lab/experiment/events.ts'
+import type { ExperimentEvent } from '../../testbed/experiment/events.ts'
 import type { Group } from './checklist.ts'
 
 export interface RunningExperiment {

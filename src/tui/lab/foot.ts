@@ -1,6 +1,6 @@
 import { isExperiment, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { continuesSign } from '../../markdown/render.ts'
+import { continuesSign } from '../../render/markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
 import { getGroupState } from './checklist.ts'
 import { listToRun } from './experiment.ts'

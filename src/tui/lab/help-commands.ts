@@ -1,4 +1,4 @@
-import { type HelpOffer, offerHint } from '../../lab/actions/help.ts'
+import { type HelpOffer, offerHint } from '../../testbed/actions/help.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
 import type { LabModel } from './useLabModel.ts'

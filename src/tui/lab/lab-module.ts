@@ -1,6 +1,6 @@
 /** This part of the UI is loaded after the first frame. */
 
-export { buildShellVariables } from '../../terminal/shell-integration.ts'
+export { buildShellVariables } from '../../render/terminal/shell-integration.ts'
 export { FaultScreen } from '../cluster/FaultScreen.tsx'
 export { HomeState } from '../cluster/HomeState.tsx'
 export { RepeatScreen } from '../quiz/RepeatScreen.tsx'

@@ -1,6 +1,6 @@
-import type { NodeName } from '../../common/topology.ts'
+import type { NodeName } from '../../base/topology.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
 import { scrollToShow } from '../frame/layout.ts'
 import { isSameQuiz, makeQuizState, type QuizAction, type QuizState, reduceQuiz } from '../quiz/quiz.ts'
 import { listShownPanes, moveSplit, type Pane, type PaneChoice, panes } from './pane-layout.ts'

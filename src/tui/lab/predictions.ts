@@ -10,7 +10,7 @@ import { judgeAnswer, readAnswer } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
-import type { Study } from '../../lab/study/study.ts'
+import type { Study } from '../../progress/study/study.ts'
 
 /** The outcomes of a lab depend on these values. `blocks` count as run, each as `nameBlock` gives it. */
 export interface Watched {

@@ -1,7 +1,7 @@
 // This module finds a term in lessons. A lesson defines a term where it writes the term in bold or in italics.
 
 import { splitLessonLines } from '../../course/lesson/lesson.ts'
-import type { Paint } from '../../terminal/paint.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
 
 /** A passage is a paragraph, an item of a list, a heading, or one row of a table or of code. */
 export interface Passage {

@@ -1,5 +1,5 @@
-import { isOfShell, type ShellFinding } from '../../check/finding.ts'
-import { rankFindings } from '../../compare/rank.ts'
+import { rankFindings } from '../../checks/causes/rank.ts'
+import { isOfShell, type ShellFinding } from '../../checks/judge/finding.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** Finds the refused command or the missing block on the page of a check, to which a key leads. */

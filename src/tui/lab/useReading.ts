@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { addToReading, loadReading, mergeReading, noReading, type Reading } from '../../lab/store/reading.ts'
+import { addToReading, loadReading, mergeReading, noReading, type Reading } from '../../progress/store/reading.ts'
 import { useUi } from '../frame/ui.ts'
 
 export interface KeptReading extends Reading {

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Remark } from '../../check/outcome.ts'
-import { listShownRemarks } from '../../failure/remark-rows.ts'
-import { dismissRemarks } from '../../lab/store/remarks.ts'
+import type { Remark } from '../../checks/judge/outcome.ts'
+import { listShownRemarks } from '../../checks/wording/remark-rows.ts'
+import { dismissRemarks } from '../../progress/store/remarks.ts'
 import { useUi } from '../frame/ui.ts'
 import type { CheckState } from './useChecks.ts'
 

@@ -1,9 +1,9 @@
-import type { LabResult, Remark } from '../../check/outcome.ts'
-import { internalError } from '../../common/errors.ts'
-import type { Report } from '../../common/job.ts'
+import { internalError } from '../../base/errors.ts'
+import type { Report } from '../../base/job.ts'
+import type { LabResult, Remark } from '../../checks/judge/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { watchChecks } from '../../lab/actions/watch.ts'
+import { watchChecks } from '../../testbed/actions/watch.ts'
 import type { MachineAccess } from '../frame/machines.ts'
 import type { Trigger } from '../frame/trigger.ts'
 

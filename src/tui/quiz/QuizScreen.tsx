@@ -1,7 +1,7 @@
 import { type ReactElement, useMemo, useRef } from 'react'
 import type { CourseLab } from '../../course/course.ts'
 import { readAnswer, shuffleChoices } from '../../course/quiz.ts'
-import { giveAnswer, isAnswered } from '../../lab/actions/answers.ts'
+import { giveAnswer, isAnswered } from '../../testbed/actions/answers.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { scrollToShow } from '../frame/layout.ts'

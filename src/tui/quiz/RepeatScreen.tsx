@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from 'react'
-import type { DueQuestion } from '../../lab/challenge/today.ts'
+import type { DueQuestion } from '../../testbed/challenge/today.ts'
 import { drawNotice } from '../frame/notice.ts'
 import { useUi } from '../frame/ui.ts'
 import { QuizScreen } from './QuizScreen.tsx'

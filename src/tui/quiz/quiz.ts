@@ -1,6 +1,6 @@
 import { getChoiceLetter, listTaskQuestions } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
-import type { Given } from '../../lab/actions/answers.ts'
+import type { Given } from '../../testbed/actions/answers.ts'
 
 /** A quiz is a series of questions, which are asked one at a time. */
 export interface QuizState {

@@ -1,10 +1,10 @@
-import type { DoctorFinding } from '../../engine/engine.ts'
-import { type EngineKind, engines } from '../../engine/engines.ts'
+import type { DoctorFinding } from '../../engines/engine.ts'
+import { type EngineKind, engines } from '../../engines/engines.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
-import { chooseNextStep, type PlanItem, type Survey } from '../../lab/machines/setup-plan.ts'
-import type { Paint } from '../../terminal/paint.ts'
-import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
+import { wrapIndented, wrapText } from '../../render/terminal/wrap.ts'
+import { describeLostTestbed } from '../../testbed/machines/lost-text.ts'
+import { chooseNextStep, type PlanItem, type Survey } from '../../testbed/machines/setup-plan.ts'
 import { findingIcons } from '../frame/theme.ts'
 
 /** Formats a size in megabytes or gigabytes. */

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import type { Survey } from '../../lab/machines/setup-plan.ts'
+import type { Survey } from '../../testbed/machines/setup-plan.ts'
 import { useUi } from '../frame/ui.ts'
 
 /** Times are in milliseconds since 1970. */

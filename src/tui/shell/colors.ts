@@ -1,5 +1,5 @@
 import type { WriteStream } from 'node:tty'
-import type { Paint } from '../../terminal/paint.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
 import type { ColorDepth } from '../frame/capabilities.ts'
 
 export const detectDepth = (paint: Pick<Paint, 'color'>, terminal: Pick<WriteStream, 'getColorDepth'>): ColorDepth => {

@@ -1,6 +1,6 @@
 import type { IUnicodeVersionProvider } from '@xterm/headless'
 import xterm from '@xterm/headless'
-import { measureCodePoint } from '../../terminal/cells.ts'
+import { measureCodePoint } from '../../render/terminal/cells.ts'
 import type { Size } from '../frame/layout.ts'
 
 /** No language puts more combining marks on one character. More marks would only fill the memory. */

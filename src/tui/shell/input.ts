@@ -1,4 +1,4 @@
-import { hasGap } from '../../text/code-kind.ts'
+import { hasGap } from '../../base/text/code-kind.ts'
 import type { EmbeddedShell } from './EmbeddedShell.ts'
 import { KeySplitter, type ShellInput } from './keys.ts'
 

@@ -1,6 +1,6 @@
 import type { IBuffer, IBufferCell, IBufferLine } from '@xterm/headless'
-import { splitCells } from '../../terminal/cells.ts'
-import { toAsciiInPlace } from '../../terminal/paint.ts'
+import { splitCells } from '../../render/terminal/cells.ts'
+import { toAsciiInPlace } from '../../render/terminal/paint.ts'
 import type { Capabilities, ColorDepth } from '../frame/capabilities.ts'
 import { type Color, toColorCode } from './colors.ts'
 

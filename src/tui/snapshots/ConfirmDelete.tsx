@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
-import type { Milestone } from '../../lab/snapshots/timeline.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import type { Milestone } from '../../progress/snapshots/timeline.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'

@@ -1,8 +1,8 @@
-import type { Job } from '../../common/job.ts'
-import { formatStep } from '../../engine/amounts.ts'
-import type { ChangeHooks } from '../../lab/rollback/change.ts'
-import type { ChangePlan } from '../../lab/rollback/plan.ts'
-import { describeResult } from '../../lab/rollback/question.ts'
+import type { Job } from '../../base/job.ts'
+import { formatStep } from '../../engines/amounts.ts'
+import type { ChangeHooks } from '../../testbed/rollback/change.ts'
+import type { ChangePlan } from '../../testbed/rollback/plan.ts'
+import { describeResult } from '../../testbed/rollback/question.ts'
 import type { Ui } from '../frame/ui.ts'
 
 /** A restore that ends within this many reports of starting services stays on its own screen. */

@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useState } from 'react'
-import { environmentError } from '../../common/errors.ts'
-import type { Timeline } from '../../lab/snapshots/timeline.ts'
-import type { Home } from '../../lab/store/home.ts'
-import type { TestbedManifest } from '../../lab/store/manifest.ts'
-import type { Pending } from '../../lab/store/pending.ts'
-import { readUnfinishedAction } from '../../lab/store/unfinished.ts'
-import { readOpenTimeline } from '../../lab/study/study.ts'
+import { environmentError } from '../../base/errors.ts'
+import type { Timeline } from '../../progress/snapshots/timeline.ts'
+import type { Home } from '../../progress/store/home.ts'
+import type { TestbedManifest } from '../../progress/store/manifest.ts'
+import type { Pending } from '../../progress/store/pending.ts'
+import { readUnfinishedAction } from '../../progress/store/unfinished.ts'
+import { readOpenTimeline } from '../../progress/study/study.ts'
 import { useUi } from '../frame/ui.ts'
 
 /** The result has the snapshots of the testbed, or says why they cannot be read. */

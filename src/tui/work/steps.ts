@@ -1,9 +1,9 @@
-import type { ProgressEvent, ProgressStep } from '../../common/job.ts'
+import type { ProgressEvent, ProgressStep } from '../../base/job.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { drawBar } from '../../terminal/bar.ts'
-import { fitText, measureWidth } from '../../terminal/cells.ts'
-import type { Paint } from '../../terminal/paint.ts'
-import { wrapText } from '../../terminal/wrap.ts'
+import { drawBar } from '../../render/terminal/bar.ts'
+import { fitText, measureWidth } from '../../render/terminal/cells.ts'
+import type { Paint } from '../../render/terminal/paint.ts'
+import { wrapText } from '../../render/terminal/wrap.ts'
 import { cursorSign, type Icon, outcomeIcons } from '../frame/theme.ts'
 
 /** A seen step belongs to a long operation. Times are in milliseconds since 1970. */

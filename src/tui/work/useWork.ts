@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { Interrupted } from '../../common/errors.ts'
-import type { CardChange, Job } from '../../common/job.ts'
+import { Interrupted } from '../../base/errors.ts'
+import type { CardChange, Job } from '../../base/job.ts'
 import { useUi } from '../frame/ui.ts'
 import { addReport, endSteps, type SeenStep } from './steps.ts'
 

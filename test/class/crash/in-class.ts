@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { deriveId, nameClassProject, nameSeatParts } from '../../../src/class/names.ts'
 import { maxCopies } from '../../../src/class/servers/placement.ts'
 import { requireClass } from '../../../src/class/store.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
 import { type Instructor, lxc } from '../instructor.ts'
 
 interface Instance {

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { buildTopology } from '../../../src/base/topology.ts'
 import { createBudget, engineCalls } from '../../../src/class/gate/budget.ts'
 import { decideCall } from '../../../src/class/gate/rules.ts'
-import { buildTopology } from '../../../src/common/topology.ts'
-import { getTemplateKeys, keys } from '../../../src/engine/lxd/names.ts'
-import { makeSittingKey } from '../../../src/lab/snapshots/snapshot-names.ts'
+import { getTemplateKeys, keys } from '../../../src/engines/lxd/names.ts'
+import { makeSittingKey } from '../../../src/progress/snapshots/snapshot-names.ts'
 
 const seat = { template: 'abc123', networks: '0a0b0c0d' }
 const name = 'q-12345678-g1-controller1'

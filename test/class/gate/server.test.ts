@@ -9,7 +9,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createCredentials } from '../../../src/class/enrol.ts'
 import { maxOperations } from '../../../src/class/gate/operations.ts'
 import { runGate } from '../../../src/class/gate/server.ts'
-import { makeCertificate } from '../../../src/host-services/certificate.ts'
+import { makeCertificate } from '../../../src/testbed/host-services/servers/certificate.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 /** A gate before an engine that lists a snapshot only when its operation has ended. */

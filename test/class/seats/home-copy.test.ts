@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { rootFolder } from '../../../src/base/root.ts'
 import { fetchHome } from '../../../src/class/seats/home-copy.ts'
-import { rootFolder } from '../../../src/common/root.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
-import { appendJournal } from '../../../src/lab/store/journal.ts'
+import { appendJournal } from '../../../src/progress/journal/journal.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 const journal = readFileSync(join(rootFolder, 'test/fixtures/released/state-1/journal.jsonl'), 'utf8')

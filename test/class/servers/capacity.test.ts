@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { fetchResources } from '../../../src/class/servers/capacity.ts'
-import { EngineRefusal } from '../../../src/engine/lxd/errors.ts'
+import { EngineRefusal } from '../../../src/engines/lxd/errors.ts'
 
 /** From LXD 5.0.2, while it started and removed many containers. */
 const refusal =

@@ -1,9 +1,9 @@
 import { execSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { QuorateError } from '../../../src/base/errors.ts'
 import { judgeKernel, limitsScript } from '../../../src/class/servers/kernel.ts'
-import { QuorateError } from '../../../src/common/errors.ts'
-import { getLimitFile, kernelLimits } from '../../../src/engine/lxd/kernel-limits.ts'
+import { getLimitFile, kernelLimits } from '../../../src/engines/lxd/kernel-limits.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 
 const debian = '128\n200\n20000\n212992\n212992\n'

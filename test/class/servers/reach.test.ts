@@ -6,9 +6,9 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { createCredentials } from '../../../src/class/enrol.ts'
 import { joinServer, resolveNumericAddress } from '../../../src/class/servers/reach.ts'
 import { readToken } from '../../../src/class/servers/token.ts'
-import { LxdClient } from '../../../src/engine/lxd/client.ts'
-import { getFingerprint } from '../../../src/engine/lxd/remote.ts'
-import { makeCertificate } from '../../../src/host-services/certificate.ts'
+import { LxdClient } from '../../../src/engines/lxd/client.ts'
+import { getFingerprint } from '../../../src/engines/lxd/remote.ts'
+import { makeCertificate } from '../../../src/testbed/host-services/servers/certificate.ts'
 
 const content = {
   client_name: 'quorate',

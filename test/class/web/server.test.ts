@@ -8,7 +8,7 @@ import { limits } from '../../../src/class/web/limits.ts'
 import { getRoomOwner, makeLink, writeLogins } from '../../../src/class/web/links.ts'
 import { getWebFiles, hashSecret, readLogins } from '../../../src/class/web/logins.ts'
 import { startWebServer } from '../../../src/class/web/server.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
 import { clientOf, findFreePort } from './client.ts'
 
 const origin = 'https://lab.example.edu'

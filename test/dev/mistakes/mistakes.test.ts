@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../../src/common/topology.ts'
+import { buildTopology } from '../../../src/base/topology.ts'
 import { readPages } from '../../../src/course/lesson/lesson-steps.ts'
 import { drawValues } from '../../../src/course/variables.ts'
-import { drawMistakes, listNamed, mistakeKinds } from '../../../src/dev/mistakes/draw.ts'
-import { findChanges } from '../../../src/dev/mistakes/inventory.ts'
-import { judgeScreen, listTouched } from '../../../src/dev/mistakes/judge.ts'
-import { requireCourseLab } from '../../../src/lab/study/study.ts'
+import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { original } from '../../prove/copy.ts'
+import { drawMistakes, listNamed, mistakeKinds } from '../../tools/mistakes/draw.ts'
+import { findChanges } from '../../tools/mistakes/inventory.ts'
+import { judgeScreen, listTouched } from '../../tools/mistakes/judge.ts'
 
 describe('the mistakes of a seed', async () => {
   const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))

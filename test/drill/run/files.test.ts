@@ -1,18 +1,18 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { hashRecording } from '../../../src/drill/judge/recording.ts'
-import { noteAnswer } from '../../../src/drill/run/live.ts'
-import { followLog } from '../../../src/drill/run/log-file.ts'
+import { hashRecording } from '../../../src/checks/drills/recording.ts'
+import type { CurrentDrill } from '../../../src/progress/store/drill.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
+import { noteAnswer } from '../../../src/testbed/drills/live.ts'
+import { followLog } from '../../../src/testbed/drills/log-file.ts'
 import {
   findRecording,
   isOfDrill,
   readRecordings,
   saveNotes,
   writeRecording
-} from '../../../src/drill/run/recordings.ts'
-import type { CurrentDrill } from '../../../src/lab/store/drill.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
+} from '../../../src/testbed/drills/recordings.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { recorded } from '../recorded.ts'
 

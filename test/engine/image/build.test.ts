@@ -2,11 +2,11 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { Interrupted, QuorateError } from '../../../src/common/errors.ts'
-import type { ProgressEvent } from '../../../src/common/job.ts'
-import { type BuildContext, ensureImage, removeOtherImages } from '../../../src/engine/image/build.ts'
+import { Interrupted, QuorateError } from '../../../src/base/errors.ts'
+import type { ProgressEvent } from '../../../src/base/job.ts'
+import type { ProgramOptions, ProgramResult } from '../../../src/base/programs/run.ts'
+import { type BuildContext, ensureImage, removeOtherImages } from '../../../src/engines/image/build.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import type { ProgramOptions, ProgramResult } from '../../../src/process/run.ts'
 
 const hash = '0123456789ab'
 

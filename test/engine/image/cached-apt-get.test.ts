@@ -3,7 +3,7 @@ import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } 
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { describe, expect, it } from 'vitest'
-import { recipeFolder } from '../../../src/engine/image/recipe.ts'
+import { recipeFolder } from '../../../src/engines/image/recipe.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { skippedFor } from '../../dev/programs.ts'
 

@@ -8,7 +8,7 @@ import {
   getBuildProgress,
   getDoneFraction,
   noPackages
-} from '../../../src/engine/image/progress.ts'
+} from '../../../src/engines/image/progress.ts'
 
 const log = readFileSync(new URL('../../fixtures/image/mmdebstrap.txt', import.meta.url), 'utf8').split('\n')
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { releases } from '../../../src/common/release.ts'
+import { releases } from '../../../src/base/release.ts'
 import {
   basePackages,
   buildImageMetadata,
@@ -12,10 +12,10 @@ import {
   getBootstrapArgs,
   hashRecipe,
   listLabPackages
-} from '../../../src/engine/image/recipe.ts'
-import { keys } from '../../../src/engine/lxd/names.ts'
+} from '../../../src/engines/image/recipe.ts'
+import { keys } from '../../../src/engines/lxd/names.ts'
 
-const recipe = fileURLToPath(new URL('../../../src/engine/image', import.meta.url))
+const recipe = fileURLToPath(new URL('../../../src/engines/image', import.meta.url))
 const amd64 = { debian: 'amd64', engine: 'x86_64' } as const
 const target = { architecture: amd64, release: 13 } as const
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Release } from '../../../src/common/release.ts'
-import { chooseMirror, type Mirror } from '../../../src/engine/image/sources.ts'
+import type { Release } from '../../../src/base/release.ts'
+import { chooseMirror, type Mirror } from '../../../src/engines/image/sources.ts'
 
 const line = (
   origin: string,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { LxdControllers } from '../../../src/engine/lxd/controllers.ts'
-import { EngineRefusal } from '../../../src/engine/lxd/errors.ts'
-import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
+import { LxdControllers } from '../../../src/engines/lxd/controllers.ts'
+import { EngineRefusal } from '../../../src/engines/lxd/errors.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/progress/store/manifest.ts'
 
 it('a controller is thawed although its freezing ends between two calls', async () => {
   let status = 'Freezing'

@@ -1,10 +1,11 @@
 import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { QuorateError } from '../../../src/common/errors.ts'
-import type { Job, ProgressEvent } from '../../../src/common/job.ts'
-import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
-import type { Host } from '../../../src/engine/host.ts'
-import { LxdClient } from '../../../src/engine/lxd/client.ts'
+import { QuorateError } from '../../../src/base/errors.ts'
+import type { Job, ProgressEvent } from '../../../src/base/job.ts'
+import type { ProgramResult } from '../../../src/base/programs/run.ts'
+import type { DoctorFinding, DoctorFindingId } from '../../../src/engines/engine.ts'
+import type { Host } from '../../../src/engines/host.ts'
+import { LxdClient } from '../../../src/engines/lxd/client.ts'
 import {
   chooseDaemonKind,
   chooseDaemonPackage,
@@ -12,13 +13,12 @@ import {
   findGroupName,
   listSockets,
   startDaemon
-} from '../../../src/engine/lxd/daemon.ts'
-import { examineLxd, fixLxd, type Installation } from '../../../src/engine/lxd/doctor.ts'
-import { EngineRefusal } from '../../../src/engine/lxd/errors.ts'
-import { removeInstance } from '../../../src/engine/lxd/template.ts'
+} from '../../../src/engines/lxd/daemon.ts'
+import { examineLxd, fixLxd, type Installation } from '../../../src/engines/lxd/doctor.ts'
+import { EngineRefusal } from '../../../src/engines/lxd/errors.ts'
+import { removeInstance } from '../../../src/engines/lxd/template.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import type { ProgramResult } from '../../../src/process/run.ts'
 import { FakeEngine } from './fake-engine.ts'
 
 const findingIds = Object.keys(en.doctor.findings) as DoctorFindingId[]

@@ -3,7 +3,7 @@ import http from 'node:http'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { LxdClient } from '../../../src/engine/lxd/client.ts'
+import { LxdClient } from '../../../src/engines/lxd/client.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { createHost } from '../../../src/engine/host.ts'
-import { examineWsl } from '../../../src/engine/lxd/in-vm.ts'
-import { runProgram } from '../../../src/process/run.ts'
+import { runProgram } from '../../../src/base/programs/run.ts'
+import { createHost } from '../../../src/engines/host.ts'
+import { examineWsl } from '../../../src/engines/lxd/in-vm.ts'
 
 const levelsOn = async (kernel: string, gibibytes: number, environment: NodeJS.ProcessEnv = {}) => {
   const own = { readText: async () => kernel, exists: async () => true, memoryBytes: () => gibibytes * 1024 ** 3 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseInstanceState } from '../../../src/engine/lxd/instance.ts'
+import { parseInstanceState } from '../../../src/engines/lxd/instance.ts'
 
 describe('a controller', () => {
   it('is off only if the engine says that it is stopped', () => {

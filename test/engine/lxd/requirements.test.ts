@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { makeUnfitError } from '../../../src/cli/machines/unfit.ts'
-import { createHost, type Host } from '../../../src/engine/host.ts'
-import { keyring } from '../../../src/engine/image/sources.ts'
-import { examineLxd } from '../../../src/engine/lxd/doctor.ts'
+import { createHost, type Host } from '../../../src/engines/host.ts'
+import { keyring } from '../../../src/engines/image/sources.ts'
+import { examineLxd } from '../../../src/engines/lxd/doctor.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { chooseNextStep, findBlockers, planSetup } from '../../../src/lab/machines/setup-plan.ts'
+import { chooseNextStep, findBlockers, planSetup } from '../../../src/testbed/machines/setup-plan.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 const gibibyte = 1024 ** 3

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { EngineRefusal } from '../../../src/engine/lxd/errors.ts'
-import { waitForSnapshots } from '../../../src/engine/lxd/tasks.ts'
+import { EngineRefusal } from '../../../src/engines/lxd/errors.ts'
+import { waitForSnapshots } from '../../../src/engines/lxd/tasks.ts'
 
 /** The ids of the operations for which a call waits. */
 const awaitedBy = async (method: string, path: string, operations: object): Promise<string[]> => {

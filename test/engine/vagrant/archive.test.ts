@@ -2,8 +2,8 @@ import { mkdtemp, readdir, readFile, rm, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { keepArchive } from '../../../src/engine/vagrant/archive.ts'
-import { startPiped } from '../../../src/process/piped.ts'
+import { startPiped } from '../../../src/base/programs/piped.ts'
+import { keepArchive } from '../../../src/engines/vagrant/archive.ts'
 
 let folder: string
 beforeEach(async () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { environmentError } from '../../../src/common/errors.ts'
-import type { Host } from '../../../src/engine/host.ts'
-import type { BoxChoice } from '../../../src/engine/vagrant/boxes.ts'
-import { type BoxSituation, examineVagrant, fixVagrant } from '../../../src/engine/vagrant/doctor.ts'
+import { environmentError } from '../../../src/base/errors.ts'
+import type { ProgramResult } from '../../../src/base/programs/run.ts'
+import type { Host } from '../../../src/engines/host.ts'
+import type { BoxChoice } from '../../../src/engines/vagrant/boxes.ts'
+import { type BoxSituation, examineVagrant, fixVagrant } from '../../../src/engines/vagrant/doctor.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import type { ProgramResult } from '../../../src/process/run.ts'
 import { recorded } from './recorded.ts'
 
 const ended = (stdout = '', stderr = '', exitCode = 0): ProgramResult => ({ kind: 'ended', exitCode, stdout, stderr })

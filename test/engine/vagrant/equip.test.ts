@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { listRecipeFiles, recipeFolder } from '../../../src/engine/image/recipe.ts'
-import { buildEquipScript } from '../../../src/engine/vagrant/equip.ts'
+import { listRecipeFiles, recipeFolder } from '../../../src/engines/image/recipe.ts'
+import { buildEquipScript } from '../../../src/engines/vagrant/equip.ts'
 
 describe('the script that turns a machine from a public box into a controller', () => {
   it('is valid for a shell', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { openGenericProvider, parseMachineState } from '../../../src/engine/vagrant/generic-provider.ts'
-import { Vagrant } from '../../../src/engine/vagrant/vagrant.ts'
+import { openGenericProvider, parseMachineState } from '../../../src/engines/vagrant/generic-provider.ts'
+import { Vagrant } from '../../../src/engines/vagrant/vagrant.ts'
 import { identity } from './identity.ts'
 import { recorded } from './recorded.ts'
 

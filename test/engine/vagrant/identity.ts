@@ -1,5 +1,5 @@
-import { buildTopology } from '../../../src/common/topology.ts'
-import type { TestbedIdentity } from '../../../src/engine/engine.ts'
+import { buildTopology } from '../../../src/base/topology.ts'
+import type { TestbedIdentity } from '../../../src/engines/engine.ts'
 
 export const identity: TestbedIdentity = {
   id: '0a1b2c3d',

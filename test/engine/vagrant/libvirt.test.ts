@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { openLibvirt, parseDomainState, removeBoxCopies } from '../../../src/engine/vagrant/libvirt.ts'
-import type { ProgramResult, RunProgram } from '../../../src/process/run.ts'
+import type { ProgramResult, RunProgram } from '../../../src/base/programs/run.ts'
+import { openLibvirt, parseDomainState, removeBoxCopies } from '../../../src/engines/vagrant/libvirt.ts'
 import { identity } from './identity.ts'
 import { recorded } from './recorded.ts'
 

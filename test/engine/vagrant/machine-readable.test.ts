@@ -6,7 +6,7 @@ import {
   parseMessage,
   parseMessages,
   selectValues
-} from '../../../src/engine/vagrant/machine-readable.ts'
+} from '../../../src/engines/vagrant/machine-readable.ts'
 import { recorded } from './recorded.ts'
 
 /** As Vagrant writes a field: commas, line feeds and carriage returns have other signs. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { parseMessages } from '../../../src/engine/vagrant/machine-readable.ts'
-import { parseDownloaded, trackBoot } from '../../../src/engine/vagrant/progress.ts'
+import { parseMessages } from '../../../src/engines/vagrant/machine-readable.ts'
+import { parseDownloaded, trackBoot } from '../../../src/engines/vagrant/progress.ts'
 import { recorded } from './recorded.ts'
 
 describe('the progress of a machine', () => {

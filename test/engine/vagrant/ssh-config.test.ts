@@ -9,7 +9,7 @@ import {
   getUsableSocket,
   parseSshConfig,
   renderSshConfig
-} from '../../../src/engine/vagrant/ssh-config.ts'
+} from '../../../src/engines/vagrant/ssh-config.ts'
 import { needs } from '../../dev/programs.ts'
 import { recorded } from './recorded.ts'
 

@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { type ErrorCode, QuorateError } from '../../../src/common/errors.ts'
-import { explainFailure, findFailure } from '../../../src/engine/vagrant/failure.ts'
-import type { VagrantMessage } from '../../../src/engine/vagrant/machine-readable.ts'
-import { Vagrant } from '../../../src/engine/vagrant/vagrant.ts'
+import { type ErrorCode, QuorateError } from '../../../src/base/errors.ts'
+import { type ProgramOptions, type RunProgram, runProgram } from '../../../src/base/programs/run.ts'
+import { explainFailure, findFailure } from '../../../src/engines/vagrant/failure.ts'
+import type { VagrantMessage } from '../../../src/engines/vagrant/machine-readable.ts'
+import { Vagrant } from '../../../src/engines/vagrant/vagrant.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { type ProgramOptions, type RunProgram, runProgram } from '../../../src/process/run.ts'
 import { recordings } from './recorded.ts'
 
 const replay = fileURLToPath(new URL('./replay.js', import.meta.url))

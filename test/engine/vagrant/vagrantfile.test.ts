@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { rootFolder } from '../../../src/common/root.ts'
-import { nodeNames } from '../../../src/common/topology.ts'
-import { getMacAddress, hasEmulatedMachines, renderVagrantfile } from '../../../src/engine/vagrant/vagrantfile.ts'
+import { rootFolder } from '../../../src/base/root.ts'
+import { nodeNames } from '../../../src/base/topology.ts'
+import { getMacAddress, hasEmulatedMachines, renderVagrantfile } from '../../../src/engines/vagrant/vagrantfile.ts'
 import { identity } from './identity.ts'
 
 const template = readFileSync(join(rootFolder, 'Vagrantfile.tpl'), 'utf8')

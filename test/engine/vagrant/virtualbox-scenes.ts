@@ -3,7 +3,7 @@
 
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import type { Hypervisor } from '../../../src/engine/vagrant/hypervisor.ts'
+import type { Hypervisor } from '../../../src/engines/vagrant/hypervisor.ts'
 import { recordings } from './recorded.ts'
 
 export const fileOfScene = (name: string): string => join(recordings, 'virtualbox', `${name}.json`)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { openVirtualBox } from '../../../src/engine/vagrant/virtualbox.ts'
-import type { ProgramResult, RunProgram } from '../../../src/process/run.ts'
+import type { ProgramResult, RunProgram } from '../../../src/base/programs/run.ts'
+import { openVirtualBox } from '../../../src/engines/vagrant/virtualbox.ts'
 import { identity } from './identity.ts'
 import { fileOfScene, scenes } from './virtualbox-scenes.ts'
 

@@ -5,9 +5,9 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { execa } from 'execa'
-import { rootFolder } from '../../../src/common/root.ts'
-import { readAptSettings } from '../../../src/engine/image/mirror.ts'
-import { type RunProgram, runProgram } from '../../../src/process/run.ts'
+import { type RunProgram, runProgram } from '../../../src/base/programs/run.ts'
+import { rootFolder } from '../../../src/base/root.ts'
+import { readAptSettings } from '../../../src/engines/image/mirror.ts'
 import { debianCache, need, runScript, sourcesOf } from '../../dev/debian.ts'
 
 const root = join(debianCache, 'virtualbox')

@@ -2,10 +2,10 @@
 import { handIn, home } from './in-memory.ts'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toOutcome } from '../../../src/check/experiment.ts'
-import { judgeRecordedExperiment } from '../../../src/check/recorded-experiment.ts'
+import { toOutcome } from '../../../src/checks/judge/experiment.ts'
+import { judgeRecordedExperiment } from '../../../src/checks/judge/recorded-experiment.ts'
 import { isExperiment } from '../../../src/course/course.ts'
-import type { JournalLine } from '../../../src/lab/store/journal.ts'
+import type { JournalLine } from '../../../src/progress/journal/journal.ts'
 import { disturbances, type Flaw, type World } from './world.ts'
 
 const labs = ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy']

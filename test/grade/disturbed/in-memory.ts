@@ -1,20 +1,20 @@
 // Runs the real `submit` in a simulated world. The checks of facts always pass.
 
 import { assert, expect, vi } from 'vitest'
-import { reportLabs, sumUp } from '../../../src/check/report.ts'
+import { Interrupted } from '../../../src/base/errors.ts'
+import type { HostService } from '../../../src/base/topology.ts'
+import { reportLabs, sumUp } from '../../../src/checks/judge/report.ts'
 import { run as submit } from '../../../src/cli/commands/submit.ts'
 import type { CliContext } from '../../../src/cli/context.ts'
-import { Interrupted } from '../../../src/common/errors.ts'
-import type { HostService } from '../../../src/common/topology.ts'
 import { type CourseLab, listFactChecks } from '../../../src/course/course.ts'
-import { makeUnexamined } from '../../../src/grade/hand-in/examine.ts'
-import type { SubmissionParts } from '../../../src/grade/hand-in/submit.ts'
+import { makeUnexamined } from '../../../src/grading/hand-in/examine.ts'
+import type { SubmissionParts } from '../../../src/grading/hand-in/submit.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
-import { appendJournal, type JournalEvent } from '../../../src/lab/store/journal.ts'
-import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
-import { openStudy } from '../../../src/lab/study/study.ts'
-import { createPaint } from '../../../src/terminal/paint.ts'
+import { appendJournal, type JournalEvent } from '../../../src/progress/journal/journal.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/progress/store/manifest.ts'
+import { openStudy } from '../../../src/progress/study/study.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { type Disturbance, type Flaw, World } from './world.ts'
 
 let world = new World()
@@ -22,13 +22,13 @@ let written: SubmissionParts | undefined
 let lastPid = 1
 let digest = 'digest'
 
-vi.mock('../../../src/lab/store/files.ts', async (real) => ({
+vi.mock('../../../src/progress/store/files.ts', async (real) => ({
   ...(await real<object>()),
   readJson: async (path: string) => world.files.get(path),
   writeJson: async (path: string, value: unknown) => world.files.set(path, JSON.parse(JSON.stringify(value))),
   removeFile: async (path: string) => world.files.delete(path)
 }))
-vi.mock('../../../src/lab/store/journal.ts', () => {
+vi.mock('../../../src/progress/journal/journal.ts', () => {
   const lines = () => (world.files.get('journal') ?? []) as object[]
   return {
     readAllLines: async () => lines(),
@@ -38,7 +38,7 @@ vi.mock('../../../src/lab/store/journal.ts', () => {
       world.files.set('journal', [...lines(), ...events.map((event) => ({ at: new Date().toISOString(), ...event }))])
   }
 })
-vi.mock('../../../src/lab/store/lock.ts', () => ({
+vi.mock('../../../src/progress/store/lock.ts', () => ({
   findHolder: async (path: string) =>
     path.endsWith('process.lock') || world.locks.has(path) ? { pid: world.helper } : undefined,
   acquireLock: async (path: string) => {
@@ -46,7 +46,7 @@ vi.mock('../../../src/lab/store/lock.ts', () => ({
     return { release: async () => world.locks.delete(path) }
   }
 }))
-vi.mock('../../../src/lab/host-services/host-services.ts', () => ({
+vi.mock('../../../src/testbed/host-services/host-services.ts', () => ({
   readHostServices: async () => {
     const state = world.helper ? 'running' : 'stopped'
     return { time: state, bmc: state, pager: state, store: state, ...(world.blocked && { [world.blocked]: 'blocked' }) }
@@ -55,7 +55,7 @@ vi.mock('../../../src/lab/host-services/host-services.ts', () => ({
     world.helper ??= ++lastPid
   }
 }))
-vi.mock('../../../src/runtime/pause.ts', () => ({
+vi.mock('../../../src/base/pause.ts', () => ({
   pause: async (milliseconds: number, signal: AbortSignal) => {
     await new Promise((resolve) => setTimeout(resolve, milliseconds))
     if (signal.aborted) throw new Interrupted()
@@ -68,7 +68,7 @@ vi.mock(import('../../../src/course/load/loader.ts'), async (real) => {
   const course = await loader.loadCourse('labs')
   return { ...loader, loadCourse: async () => course, computeCourseDigest: async () => digest }
 })
-vi.mock('../../../src/lab/checking/checker.ts', () => {
+vi.mock('../../../src/testbed/checking/checker.ts', () => {
   const resultOf = (lab: CourseLab) => {
     const checks = listFactChecks(lab).map(({ id, task, points }) => {
       return {
@@ -85,20 +85,20 @@ vi.mock('../../../src/lab/checking/checker.ts', () => {
   }
   return { openChecker: () => ({ check: async (labs: CourseLab[]) => reportLabs(labs.map(resultOf), 0), close() {} }) }
 })
-vi.mock('../../../src/grade/hand-in/submit.ts', () => ({
+vi.mock('../../../src/grading/hand-in/submit.ts', () => ({
   collectSubmission: async (parts: SubmissionParts) => {
     written = parts
     return { journal: '' }
   }
 }))
-vi.mock('../../../src/engine/host-load.ts', () => ({
+vi.mock('../../../src/engines/host-load.ts', () => ({
   createLoadGauge: () => () => world.slowness > 1,
   findBusyPrograms: async () => (world.slowness > 1 ? [{ name: 'ffmpeg', percent: 80, isContainer: false }] : undefined)
 }))
-vi.mock('../../../src/engine/host-slowness.ts', () => ({ getHostSlowness: () => 1, maxSlowness: 100 }))
+vi.mock('../../../src/engines/host-slowness.ts', () => ({ getHostSlowness: () => 1, maxSlowness: 100 }))
 vi.mock('../../../src/i18n/locale.ts', () => ({ loadMessages: async () => en }))
-vi.mock('../../../src/lab/host-services/fencing.ts', () => ({ readFencing: async () => [] }))
-vi.mock('../../../src/lab/checking/scan.ts', () => ({
+vi.mock('../../../src/testbed/host-services/fencing.ts', () => ({ readFencing: async () => [] }))
+vi.mock('../../../src/testbed/checking/scan.ts', () => ({
   scanWork: async () => {
     const study = await openStudy(home, 'labs')
     for (const lab of study.course.labs.filter(({ id }) => study.workspace.labs.includes(id))) {
@@ -108,17 +108,17 @@ vi.mock('../../../src/lab/checking/scan.ts', () => ({
     return { study: await openStudy(home, 'labs') }
   }
 }))
-vi.mock('../../../src/lab/explaining/differences.ts', () => ({
+vi.mock('../../../src/testbed/explaining/differences.ts', () => ({
   askNode: async () => [],
   openDifferenceFinder: () => ({ explain: Object })
 }))
-vi.mock('../../../src/lab/inspect/configuration.ts', () => ({ fetchConfiguration: async () => [] }))
-vi.mock('../../../src/lab/store/backups.ts', () => ({ snapshotBackups() {} }))
-vi.mock('../../../src/lab/store/activity.ts', () => ({ noteActivity() {} }))
-vi.mock('../../../src/common/out-file.ts', () => ({ requireWritable() {} }))
-vi.mock('../../../src/grade/hand-in/submission-file.ts', () => ({ writeSubmissionFile: async () => [] }))
-vi.mock('../../../src/grade/submission/key.ts', () => ({ loadSigningKey() {} }))
-vi.mock('../../../src/grade/submission/seal.ts', () => ({ packSubmission() {}, unpackSubmission: () => ({}) }))
+vi.mock('../../../src/testbed/inspect/configuration.ts', () => ({ fetchConfiguration: async () => [] }))
+vi.mock('../../../src/progress/store/backups.ts', () => ({ snapshotBackups() {} }))
+vi.mock('../../../src/progress/store/activity.ts', () => ({ noteActivity() {} }))
+vi.mock('../../../src/base/files/out-file.ts', () => ({ requireWritable() {} }))
+vi.mock('../../../src/grading/hand-in/submission-file.ts', () => ({ writeSubmissionFile: async () => [] }))
+vi.mock('../../../src/grading/submission/key.ts', () => ({ loadSigningKey() {} }))
+vi.mock('../../../src/grading/submission/seal.ts', () => ({ packSubmission() {}, unpackSubmission: () => ({}) }))
 
 export const home = locateHome({ QUORATE_HOME: '/dev/null/home' })
 

@@ -1,13 +1,13 @@
 // A lab host with controllers on a simulated clock. The scripts of the built-in experiments do not run: each takes some time, and
 // ends as the setup and the state of the lab host demand.
 
-import { environmentError } from '../../../src/common/errors.ts'
-import type { HostService, NodeName } from '../../../src/common/topology.ts'
+import { environmentError } from '../../../src/base/errors.ts'
+import type { HostService, NodeName } from '../../../src/base/topology.ts'
 import { isExperiment } from '../../../src/course/course.ts'
 import type { ExperimentStep } from '../../../src/course/schema/check.ts'
 import { fillPlaceholders } from '../../../src/course/variables.ts'
-import type { Controllers, TestbedIdentity } from '../../../src/engine/engine.ts'
-import type { Study } from '../../../src/lab/study/study.ts'
+import type { Controllers, TestbedIdentity } from '../../../src/engines/engine.ts'
+import type { Study } from '../../../src/progress/study/study.ts'
 import { Machines } from '../../lab/refusing.ts'
 
 export const disturbances = ['dead helper', 'lost engine', 'slow minute', 'sleep', 'kill'] as const

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { getChoiceLetter, shuffleChoices } from '../../../src/course/quiz.ts'
-import { giveAnswer, noteAnswer } from '../../../src/lab/actions/answers.ts'
-import { type Home, locateHome } from '../../../src/lab/store/home.ts'
-import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
-import { openStudy } from '../../../src/lab/study/study.ts'
-import { computeProgress } from '../../../src/score/progress.ts'
+import { appendJournal, readJournal } from '../../../src/progress/journal/journal.ts'
+import { computeProgress } from '../../../src/progress/score/progress.ts'
+import { type Home, locateHome } from '../../../src/progress/store/home.ts'
+import { openStudy } from '../../../src/progress/study/study.ts'
+import { giveAnswer, noteAnswer } from '../../../src/testbed/actions/answers.ts'
 
 const { labs } = await loadCourse('test/fixtures/courses/questions')
 const [ideas, work] = labs

@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest'
-import type { Channel, Controllers } from '../../../src/engine/engine.ts'
-import { openChecker } from '../../../src/lab/checking/checker.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
-import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
-import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
+import type { Channel, Controllers } from '../../../src/engines/engine.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/progress/store/manifest.ts'
+import { openStudy, requireCourseLab } from '../../../src/progress/study/study.ts'
+import { openChecker } from '../../../src/testbed/checking/checker.ts'
 import { folderWith } from '../../dev/folder.ts'
 
-vi.mock('../../../src/engine/host-slowness.ts', () => ({ getHostSlowness: () => 1, maxSlowness: 100 }))
+vi.mock('../../../src/engines/host-slowness.ts', () => ({ getHostSlowness: () => 1, maxSlowness: 100 }))
 
 it.each([
   [['recovery'], 2],

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { loadCourse } from '../../../src/course/load/loader.ts'
-import { findRecovery } from '../../../src/lab/checking/recovery.ts'
-import type { JournalEvent } from '../../../src/lab/store/journal.ts'
-import { requireCourseLab } from '../../../src/lab/study/study.ts'
+import type { JournalEvent } from '../../../src/progress/journal/journal.ts'
+import { requireCourseLab } from '../../../src/progress/study/study.ts'
+import { findRecovery } from '../../../src/testbed/checking/recovery.ts'
 
 const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
 const checks = { running: 'pass', port: 'fail' } as const

@@ -2,13 +2,23 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
-import { isRepeat } from '../../../src/lab/checking/repeats.ts'
-import { makeCheckedEvent, noteResults, owesExperiments, type PassedLab } from '../../../src/lab/checking/results.ts'
-import { type Home, locateHome } from '../../../src/lab/store/home.ts'
-import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
-import { createManifest, getTestbedIdentity, readManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
-import { openStudy, requireCourseLab, type Study } from '../../../src/lab/study/study.ts'
+import type { CheckReport, Outcome } from '../../../src/checks/judge/outcome.ts'
+import { appendJournal, readJournal } from '../../../src/progress/journal/journal.ts'
+import { type Home, locateHome } from '../../../src/progress/store/home.ts'
+import {
+  createManifest,
+  getTestbedIdentity,
+  readManifest,
+  writeManifest
+} from '../../../src/progress/store/manifest.ts'
+import { openStudy, requireCourseLab, type Study } from '../../../src/progress/study/study.ts'
+import { isRepeat } from '../../../src/testbed/checking/repeats.ts'
+import {
+  makeCheckedEvent,
+  noteResults,
+  owesExperiments,
+  type PassedLab
+} from '../../../src/testbed/checking/results.ts'
 import { withKeys } from '../../course/with-grading.ts'
 import { Machines } from '../refusing.ts'
 

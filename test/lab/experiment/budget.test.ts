@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { judgeStepResults } from '../../../src/check/experiment.ts'
-import { judgeOutage } from '../../../src/lab/experiment/budget.ts'
+import { judgeStepResults } from '../../../src/checks/judge/experiment.ts'
+import { judgeOutage } from '../../../src/testbed/experiment/budget.ts'
 
 const judge = (seconds: number, slowness: number, ofProcessor: number, lost = 0) =>
   judgeOutage(seconds * 1000, { slowness, ofProcessor }, async (outage) => [

@@ -4,9 +4,9 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { nodeNames } from '../../../src/common/topology.ts'
-import type { Controllers } from '../../../src/engine/engine.ts'
-import { startClient } from '../../../src/lab/experiment/client.ts'
+import { nodeNames } from '../../../src/base/topology.ts'
+import type { Controllers } from '../../../src/engines/engine.ts'
+import { startClient } from '../../../src/testbed/experiment/client.ts'
 import { needsLinux } from '../../dev/programs.ts'
 
 /** The real relay runs on this machine, in front of a web server that fails on request. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { planExperiments } from '../../../src/check/plan/plan.ts'
-import { reportLabs } from '../../../src/check/report.ts'
+import { planExperiments } from '../../../src/checks/judge/plan/plan.ts'
+import { reportLabs } from '../../../src/checks/judge/report.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
-import { estimateGrade } from '../../../src/lab/experiment/durations.ts'
+import { estimateGrade } from '../../../src/testbed/experiment/durations.ts'
 
 const course = await loadCourse('labs')
 const labs = course.labs.filter(({ id }) => ['memcached', 'galera', 'rabbitmq', 'pacemaker'].includes(id))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseFailedStarts, updateFailedStart } from '../../../src/lab/experiment/failed-starts.ts'
+import { parseFailedStarts, updateFailedStart } from '../../../src/testbed/experiment/failed-starts.ts'
 
 const unit = (id: string, result: string, activeAt: number, more = 'Type=notify') =>
   `${more}\nResult=${result}\nId=${id}.service\nInactiveExitTimestampMonotonic=500\nActiveEnterTimestampMonotonic=${activeAt}\n`

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../src/common/topology.ts'
+import { nodeNames } from '../../../src/base/topology.ts'
 import type { ExperimentStep } from '../../../src/course/schema/check.ts'
-import { FaultClock } from '../../../src/lab/experiment/fault-clock.ts'
-import { drawVictims } from '../../../src/lab/experiment/runner.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
+import { FaultClock } from '../../../src/testbed/experiment/fault-clock.ts'
+import { drawVictims } from '../../../src/testbed/experiment/runner.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 describe('the victims of an experiment', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { listStartedUnits } from '../../../src/lab/experiment/started-units.ts'
+import { listStartedUnits } from '../../../src/testbed/experiment/started-units.ts'
 
 it.each([
   ['systemctl start corosync pacemaker', ['corosync', 'pacemaker']],

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../../src/common/topology.ts'
+import { buildTopology } from '../../../src/base/topology.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { findKnownWords } from '../../../src/course/vocabulary.ts'
-import { parseRuns, toShellRun } from '../../../src/lab/explaining/command-log.ts'
+import { parseRuns, toShellRun } from '../../../src/testbed/explaining/command-log.ts'
 import { original } from '../../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
-import { findVictim, listFaults, parseFaultOrder } from '../../../src/lab/faults/menu.ts'
-import { addMoment, describeMoment, type Moment, worksAsBefore } from '../../../src/lab/faults/moments.ts'
-import { type ClusterState, readClusterState } from '../../../src/lab/live/cluster-state.ts'
+import { findVictim, listFaults, parseFaultOrder } from '../../../src/testbed/faults/menu.ts'
+import { addMoment, describeMoment, type Moment, worksAsBefore } from '../../../src/testbed/faults/moments.ts'
+import { type ClusterState, readClusterState } from '../../../src/testbed/live/cluster-state.ts'
 import { answering, ofGalera, oneVote, snapshotOf, twoVotes } from '../live/clusters.ts'
 
 const en = { locale: 'en', messages: await loadMessages('en') } as const

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { PowerAction } from '../../../src/host-services/power.ts'
-import { maxActions, readFencing, recordFencing } from '../../../src/lab/host-services/fencing.ts'
+import { maxActions, readFencing, recordFencing } from '../../../src/testbed/host-services/fencing.ts'
+import type { PowerAction } from '../../../src/testbed/host-services/servers/power.ts'
 
 let folder: string
 let path: string

@@ -8,20 +8,20 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { rootFolder } from '../../../src/common/root.ts'
-import { hostPorts } from '../../../src/common/topology.ts'
+import { rootFolder } from '../../../src/base/root.ts'
+import { hostPorts } from '../../../src/base/topology.ts'
+import { getSparePath } from '../../../src/progress/store/files.ts'
+import { type Home, locateHome } from '../../../src/progress/store/home.ts'
+import { findHolder } from '../../../src/progress/store/lock.ts'
+import { createManifest, removeManifest, writeManifest } from '../../../src/progress/store/manifest.ts'
 import {
   ensureHostServices,
   readHostServices,
   removeHostServices,
   requestHostServices,
   stopHostServices
-} from '../../../src/lab/host-services/host-services.ts'
-import { getServicePaths } from '../../../src/lab/host-services/paths.ts'
-import { getSparePath } from '../../../src/lab/store/files.ts'
-import { type Home, locateHome } from '../../../src/lab/store/home.ts'
-import { findHolder } from '../../../src/lab/store/lock.ts'
-import { createManifest, removeManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
+} from '../../../src/testbed/host-services/host-services.ts'
+import { getServicePaths } from '../../../src/testbed/host-services/paths.ts'
 
 /**
  * A lab whose lab host has an address that this machine always has: the services really run, in a process of their own.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { HostServices } from '../../../src/lab/host-services/host-services.ts'
-import { findTakenPorts } from '../../../src/lab/host-services/taken-ports.ts'
+import type { HostServices } from '../../../src/testbed/host-services/host-services.ts'
+import { findTakenPorts } from '../../../src/testbed/host-services/taken-ports.ts'
 
 const running: HostServices = { time: 'running', bmc: 'running', pager: 'running', store: 'running', strip: 'running' }
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { NodeName } from '../../../src/common/topology.ts'
-import type { Channel, ChannelAnswer, Controllers } from '../../../src/engine/engine.ts'
-import { FactsReader } from '../../../src/lab/inspect/facts-reader.ts'
-import { readOutput } from '../../../src/probe/read.ts'
-import { facts as allFacts, getProbe, listSectionsToJudge, probeIds } from '../../../src/probe/registry.ts'
-import { upgradeOutput } from '../../../src/probe/upgrade-output.ts'
+import type { NodeName } from '../../../src/base/topology.ts'
+import type { Channel, ChannelAnswer, Controllers } from '../../../src/engines/engine.ts'
+import { readOutput } from '../../../src/probes/read.ts'
+import { facts as allFacts, getProbe, listSectionsToJudge, probeIds } from '../../../src/probes/registry.ts'
+import { upgradeOutput } from '../../../src/probes/upgrade-output.ts'
+import { FactsReader } from '../../../src/testbed/inspect/facts-reader.ts'
 import { nonce, onlySections, readRecorded, scriptFor, topology } from '../../probe/recorded.ts'
 
 const recorded = {

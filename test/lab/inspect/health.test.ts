@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { NodeName } from '../../../src/common/topology.ts'
-import { createHealthWatch, listMissingServices, listUnhealthy } from '../../../src/lab/inspect/health.ts'
+import type { NodeName } from '../../../src/base/topology.ts'
+import { createHealthWatch, listMissingServices, listUnhealthy } from '../../../src/testbed/inspect/health.ts'
 
 const broker = (...members: readonly string[]) => ({ 'rabbitmq-server': { 'rabbitmq.runningMembers': members } })
 const database = (size: number) => ({ mariadb: { 'galera.clusterSize': size } })

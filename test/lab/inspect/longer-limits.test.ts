@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createLimitExtender, estimateCrowding } from '../../../src/lab/inspect/longer-limits.ts'
+import { createLimitExtender, estimateCrowding } from '../../../src/testbed/inspect/longer-limits.ts'
 
 /** The factors of the time limits with which controllers are asked again, if every probe run goes like this. */
 const listFactors = async (run: { isLate: boolean; took: number }, host: number, controllers?: number, labs = 1) => {

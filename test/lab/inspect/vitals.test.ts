@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parseVitals } from '../../../src/lab/inspect/vitals.ts'
+import { parseVitals } from '../../../src/testbed/inspect/vitals.ts'
 
 const whole = 'controller1\nfd2522fe4b9c4638b8e661d37978483a\nrunning\n10.77.0.11 10.77.1.11 \ndbus memcached \n'
 

@@ -1,21 +1,21 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../src/common/topology.ts'
+import { nodeNames } from '../../../src/base/topology.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
-import type { LiveEvent } from '../../../src/lab/live/change.ts'
-import { type KnownState, listHolders, readClusterState } from '../../../src/lab/live/cluster-state.ts'
-import { describeState } from '../../../src/lab/live/cluster-words.ts'
-import { listEventsBetween } from '../../../src/lab/live/live-events.ts'
+import { drawPicture } from '../../../src/render/picture/picture.ts'
+import { listNodes } from '../../../src/render/picture/state.ts'
+import { measureWidth } from '../../../src/render/terminal/cells.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
+import type { LiveEvent } from '../../../src/testbed/live/change.ts'
+import { type KnownState, listHolders, readClusterState } from '../../../src/testbed/live/cluster-state.ts'
+import { describeState } from '../../../src/testbed/live/cluster-words.ts'
+import { listEventsBetween } from '../../../src/testbed/live/live-events.ts'
 import {
   keepEarlierAnswers,
   type LiveNode,
   type LiveSnapshot,
   noSnapshot
-} from '../../../src/lab/live/live-snapshot.ts'
-import { drawPicture } from '../../../src/picture/picture.ts'
-import { listNodes } from '../../../src/picture/state.ts'
-import { measureWidth } from '../../../src/terminal/cells.ts'
-import { createPaint } from '../../../src/terminal/paint.ts'
+} from '../../../src/testbed/live/live-snapshot.ts'
 import { balancerText, clusterText, sampleFor } from '../../probe/live/recorded.ts'
 import { answering, failedFencing, now, ofGalera, oneVote, silent, snapshotOf, twoVotes } from './clusters.ts'
 

@@ -1,9 +1,9 @@
 // Snapshots of the live view, made of recorded outputs, for the tests of the picture of a real cluster.
 
-import type { NodeName } from '../../../src/common/topology.ts'
-import type { KnownState } from '../../../src/engine/engine.ts'
-import type { LiveEvent } from '../../../src/lab/live/change.ts'
-import { type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
+import type { NodeName } from '../../../src/base/topology.ts'
+import type { KnownState } from '../../../src/engines/engine.ts'
+import type { LiveEvent } from '../../../src/testbed/live/change.ts'
+import { type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/testbed/live/live-snapshot.ts'
 import { clusterText, galeraText, type MachineDifference, sampleFor } from '../../probe/live/recorded.ts'
 
 type Parts = Parameters<typeof sampleFor>[1]

@@ -1,17 +1,17 @@
 import { execa } from 'execa'
 import { describe, expect, it, vi } from 'vitest'
 import { loadMessages } from '../../../src/i18n/locale.ts'
-import { describeLiveEvent } from '../../../src/lab/live/event-words.ts'
-import { listEventsBetween } from '../../../src/lab/live/live-events.ts'
+import type { LabCell } from '../../../src/probes/live/lab-rows.ts'
+import { bad, good, warning } from '../../../src/probes/live/live-system.ts'
+import { buildSampleScript, readSample } from '../../../src/probes/live/sample.ts'
+import { describeLiveEvent } from '../../../src/testbed/live/event-words.ts'
+import { listEventsBetween } from '../../../src/testbed/live/live-events.ts'
 import {
   keepEarlierAnswers,
   type LiveSnapshot,
   makeFingerprint,
   noSnapshot
-} from '../../../src/lab/live/live-snapshot.ts'
-import type { LabCell } from '../../../src/probe/live/lab-rows.ts'
-import { bad, good, warning } from '../../../src/probe/live/live-system.ts'
-import { buildSampleScript, readSample } from '../../../src/probe/live/sample.ts'
+} from '../../../src/testbed/live/live-snapshot.ts'
 import { buildTable } from '../../../src/tui/cluster/cluster-table.ts'
 import { outputOf, recordedQueries, sampleFor } from '../../probe/live/recorded.ts'
 import { nonce, topology } from '../../probe/recorded.ts'

@@ -1,12 +1,17 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
-import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
-import { appendEvents, listEventsBetween, maxEvents } from '../../../src/lab/live/live-events.ts'
-import { type LiveNode, type LiveSnapshot, makeFingerprint, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
-import type { Phrase } from '../../../src/probe/live/live-system.ts'
-import type { Sample } from '../../../src/probe/live/sample.ts'
-import type { SystemId } from '../../../src/probe/live/systems.ts'
+import { type NodeName, nodeNames } from '../../../src/base/topology.ts'
+import type { Phrase } from '../../../src/probes/live/live-system.ts'
+import type { Sample } from '../../../src/probes/live/sample.ts'
+import type { SystemId } from '../../../src/probes/live/systems.ts'
+import type { Change, LiveEvent } from '../../../src/testbed/live/change.ts'
+import { appendEvents, listEventsBetween, maxEvents } from '../../../src/testbed/live/live-events.ts'
+import {
+  type LiveNode,
+  type LiveSnapshot,
+  makeFingerprint,
+  noSnapshot
+} from '../../../src/testbed/live/live-snapshot.ts'
 import { brokerText, clusterText, galeraText, sampleFor, timeText } from '../../probe/live/recorded.ts'
 
 /** `at`: when Pacemaker was asked last. */

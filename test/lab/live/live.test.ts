@@ -2,16 +2,16 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
-import type { Channel, ChannelAnswer, MachineState } from '../../../src/engine/engine.ts'
-import { LiveCluster } from '../../../src/lab/live/live.ts'
-import { keepEarlierAnswers } from '../../../src/lab/live/live-snapshot.ts'
-import { readSample } from '../../../src/probe/live/sample.ts'
-import { queries } from '../../../src/probe/live/systems.ts'
+import { type NodeName, nodeNames } from '../../../src/base/topology.ts'
+import type { Channel, ChannelAnswer, MachineState } from '../../../src/engines/engine.ts'
+import { readSample } from '../../../src/probes/live/sample.ts'
+import { queries } from '../../../src/probes/live/systems.ts'
+import { LiveCluster } from '../../../src/testbed/live/live.ts'
+import { keepEarlierAnswers } from '../../../src/testbed/live/live-snapshot.ts'
 import { outputOf, sampleFor } from '../../probe/live/recorded.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
 
-vi.mock('../../../src/probe/live/sample.ts', { spy: true })
+vi.mock('../../../src/probes/live/sample.ts', { spy: true })
 
 /** A controller's reaction to a query. */
 type Behaviour = 'answers' | 'says nothing' | 'refuses' | 'hangs at the door' | 'talks nonsense'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findCardIn, findFreePrefix, type OwnAddress, parseNetworks } from '../../../src/lab/machines/addresses.ts'
+import { findCardIn, findFreePrefix, type OwnAddress, parseNetworks } from '../../../src/testbed/machines/addresses.ts'
 
 const having = (...addresses: readonly string[]): OwnAddress[] =>
   addresses.map((address, index) => ({ card: `eth${index}`, address }))

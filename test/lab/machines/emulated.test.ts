@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import type { Controllers } from '../../../src/engine/engine.ts'
-import { prepareEmulated } from '../../../src/lab/machines/emulated.ts'
+import type { Controllers } from '../../../src/engines/engine.ts'
+import { prepareEmulated } from '../../../src/testbed/machines/emulated.ts'
 import { silentJob } from '../../dev/debian.ts'
 
 it.each([

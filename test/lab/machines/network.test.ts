@@ -5,7 +5,7 @@ import { needsLinux } from '../../dev/programs.ts'
 
 describe('the trial of the network between two controllers', needsLinux('perl'), () => {
   const trial = (role: string, seconds: number, port: number, ...addresses: string[]) =>
-    execa('perl', ['src/lab/machines/network-trial.pl', role, String(seconds), String(port), ...addresses])
+    execa('perl', ['src/testbed/machines/network-trial.pl', role, String(seconds), String(port), ...addresses])
 
   it('names nothing where both protocols are answered on both addresses, and both sides end by themselves', async () => {
     const port = randomInt(61_000, 65_000)

@@ -1,23 +1,23 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { describe, expect, it, vi } from 'vitest'
-import type { Controllers } from '../../../src/engine/engine.ts'
-import type { EngineKind } from '../../../src/engine/engines.ts'
-import { createHost } from '../../../src/engine/host.ts'
-import { VagrantEngine } from '../../../src/engine/vagrant/engine.ts'
+import type { RunProgram } from '../../../src/base/programs/run.ts'
+import type { Controllers } from '../../../src/engines/engine.ts'
+import type { EngineKind } from '../../../src/engines/engines.ts'
+import { createHost } from '../../../src/engines/host.ts'
+import { VagrantEngine } from '../../../src/engines/vagrant/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { canConnect } from '../../../src/lab/machines/can-connect.ts'
-import { destroyTestbed } from '../../../src/lab/machines/destroy.ts'
-import { tryNetwork } from '../../../src/lab/machines/network.ts'
-import { describeNotice } from '../../../src/lab/machines/notice-text.ts'
-import { listFirewallNotices } from '../../../src/lab/machines/notices.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
-import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/lab/store/manifest.ts'
-import type { RunProgram } from '../../../src/process/run.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
+import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/progress/store/manifest.ts'
+import { canConnect } from '../../../src/testbed/machines/can-connect.ts'
+import { destroyTestbed } from '../../../src/testbed/machines/destroy.ts'
+import { tryNetwork } from '../../../src/testbed/machines/network.ts'
+import { describeNotice } from '../../../src/testbed/machines/notice-text.ts'
+import { listFirewallNotices } from '../../../src/testbed/machines/notices.ts'
 import { silentJob } from '../../dev/debian.ts'
 import { folderWith } from '../../dev/folder.ts'
 
-vi.mock('../../../src/lab/machines/can-connect.ts', () => ({ canConnect: vi.fn() }))
+vi.mock('../../../src/testbed/machines/can-connect.ts', () => ({ canConnect: vi.fn() }))
 
 describe("Windows' prompt for an administrator", () => {
   /** A lab without machines. `events` has the announcements, and the calls that can make Windows ask. */
@@ -94,7 +94,9 @@ describe('the permission "Local Network" of macOS', () => {
   })
 
   it('is tried with a connection, for which a refusal counts as an answer and the end of the time does not', async () => {
-    const real = await vi.importActual<{ canConnect: typeof canConnect }>('../../../src/lab/machines/can-connect.ts')
+    const real = await vi.importActual<{ canConnect: typeof canConnect }>(
+      '../../../src/testbed/machines/can-connect.ts'
+    )
     const server = createServer().listen(0, '127.0.0.1')
     await once(server, 'listening')
     const { port } = server.address() as AddressInfo

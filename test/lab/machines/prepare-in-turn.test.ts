@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { ProgressEvent } from '../../../src/common/job.ts'
+import type { ProgressEvent } from '../../../src/base/job.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { prepareInTurn } from '../../../src/lab/machines/prepare-in-turn.ts'
-import { tryMachineLock } from '../../../src/lab/store/machine-lock.ts'
+import { tryMachineLock } from '../../../src/progress/store/machine-lock.ts'
+import { prepareInTurn } from '../../../src/testbed/machines/prepare-in-turn.ts'
 
 /** A purpose of this run of the tests alone. */
 const purpose = `test-prepare-${process.pid}`

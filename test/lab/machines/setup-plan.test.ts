@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
-import { engines } from '../../../src/engine/engines.ts'
-import { chooseNextStep, planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
+import type { DoctorFinding, DoctorFindingId } from '../../../src/engines/engine.ts'
+import { engines } from '../../../src/engines/engines.ts'
+import { chooseNextStep, planSetup, type Survey } from '../../../src/testbed/machines/setup-plan.ts'
 
 const finding = (
   id: DoctorFindingId,

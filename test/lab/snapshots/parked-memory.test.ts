@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { dropParkedMemory } from '../../../src/lab/snapshots/parked-memory.ts'
-import { leftPoint, untouched } from '../../../src/lab/snapshots/snapshot-names.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
+import { leftPoint, untouched } from '../../../src/progress/snapshots/snapshot-names.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
 import {
   createManifest,
   getTestbedIdentity,
   type SavedSnapshot,
   type TestbedManifest
-} from '../../../src/lab/store/manifest.ts'
-import { courseWorkspace } from '../../../src/lab/store/workspace-id.ts'
+} from '../../../src/progress/store/manifest.ts'
+import { courseWorkspace } from '../../../src/progress/store/workspace-id.ts'
+import { dropParkedMemory } from '../../../src/testbed/snapshots/parked-memory.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { Machines } from '../refusing.ts'
 

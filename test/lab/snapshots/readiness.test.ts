@@ -1,19 +1,19 @@
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { QuorateError } from '../../../src/common/errors.ts'
-import type { Job } from '../../../src/common/job.ts'
-import { forEachNode } from '../../../src/common/topology.ts'
-import { formatStep } from '../../../src/engine/amounts.ts'
+import type { QuorateError } from '../../../src/base/errors.ts'
+import type { Job } from '../../../src/base/job.ts'
+import { forEachNode } from '../../../src/base/topology.ts'
+import { formatStep } from '../../../src/engines/amounts.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { waitUntilUp } from '../../../src/lab/snapshots/readiness.ts'
-import { waitForServices } from '../../../src/lab/snapshots/wait-for-services.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
-import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
-import type { Testbed } from '../../../src/lab/store/testbed.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/progress/store/manifest.ts'
+import type { Testbed } from '../../../src/progress/store/testbed.ts'
+import { waitUntilUp } from '../../../src/testbed/snapshots/readiness.ts'
+import { waitForServices } from '../../../src/testbed/snapshots/wait-for-services.ts'
 import { Machines } from '../refusing.ts'
 
 const host = vi.hoisted(() => ({ overloadedUntil: 0 }))
-vi.mock('../../../src/runtime/pause.ts', () => ({ pause: async () => vi.setSystemTime(Date.now() + 1000) }))
-vi.mock('../../../src/engine/host-slowness.ts', () => ({
+vi.mock('../../../src/base/pause.ts', () => ({ pause: async () => vi.setSystemTime(Date.now() + 1000) }))
+vi.mock('../../../src/engines/host-slowness.ts', () => ({
   getHostSlowness: () => 1,
   isHostOverloaded: () => second() < host.overloadedUntil
 }))

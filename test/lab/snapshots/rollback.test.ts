@@ -2,22 +2,22 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { Interrupted } from '../../../src/common/errors.ts'
-import { recoverTestbed } from '../../../src/lab/snapshots/recover.ts'
-import { isRollbackDue, rollBack, withRollback } from '../../../src/lab/snapshots/rollback.ts'
-import { gradePoint, handInPoint, leftPoint } from '../../../src/lab/snapshots/snapshot-names.ts'
-import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
-import { writeHandIn } from '../../../src/lab/store/hand-in.ts'
-import { type Home, locateHome } from '../../../src/lab/store/home.ts'
+import { Interrupted } from '../../../src/base/errors.ts'
+import { gradePoint, handInPoint, leftPoint } from '../../../src/progress/snapshots/snapshot-names.ts'
+import { writeHandIn } from '../../../src/progress/store/hand-in.ts'
+import { type Home, locateHome } from '../../../src/progress/store/home.ts'
 import {
   createManifest,
   getTestbedIdentity,
   readManifest,
   type TestbedManifest,
   writeManifest
-} from '../../../src/lab/store/manifest.ts'
-import { readPending, writePending } from '../../../src/lab/store/pending.ts'
-import type { Testbed } from '../../../src/lab/store/testbed.ts'
+} from '../../../src/progress/store/manifest.ts'
+import { readPending, writePending } from '../../../src/progress/store/pending.ts'
+import type { Testbed } from '../../../src/progress/store/testbed.ts'
+import { recoverTestbed } from '../../../src/testbed/snapshots/recover.ts'
+import { isRollbackDue, rollBack, withRollback } from '../../../src/testbed/snapshots/rollback.ts'
+import { saveSnapshot } from '../../../src/testbed/snapshots/snapshots.ts'
 import { Machines } from '../refusing.ts'
 
 let home: Home

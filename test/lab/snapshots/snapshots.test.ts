@@ -2,20 +2,20 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../src/common/topology.ts'
-import type { MachineState } from '../../../src/engine/engine.ts'
-import { checkAct, checkSnapshotName } from '../../../src/lab/snapshots/snapshot-names.ts'
-import { recoverSnapshots, restoreSnapshot, saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
-import { type Home, locateHome } from '../../../src/lab/store/home.ts'
+import { nodeNames } from '../../../src/base/topology.ts'
+import type { MachineState } from '../../../src/engines/engine.ts'
+import { checkAct, checkSnapshotName } from '../../../src/progress/snapshots/snapshot-names.ts'
+import { type Home, locateHome } from '../../../src/progress/store/home.ts'
 import {
   createManifest,
   getTestbedIdentity,
   readManifest,
   type TestbedManifest,
   writeManifest
-} from '../../../src/lab/store/manifest.ts'
-import { readPending, writePending } from '../../../src/lab/store/pending.ts'
-import type { Testbed } from '../../../src/lab/store/testbed.ts'
+} from '../../../src/progress/store/manifest.ts'
+import { readPending, writePending } from '../../../src/progress/store/pending.ts'
+import type { Testbed } from '../../../src/progress/store/testbed.ts'
+import { recoverSnapshots, restoreSnapshot, saveSnapshot } from '../../../src/testbed/snapshots/snapshots.ts'
 import { Machines } from '../refusing.ts'
 
 let home: Home

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { findFreeName } from '../../../src/lab/snapshots/snapshot-names.ts'
-import { buildTimeline, findShownContents, type Timeline } from '../../../src/lab/snapshots/timeline.ts'
-import type { JournalEvent, JournalLine } from '../../../src/lab/store/journal.ts'
-import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../../src/lab/store/manifest.ts'
+import type { JournalEvent, JournalLine } from '../../../src/progress/journal/journal.ts'
+import { findFreeName } from '../../../src/progress/snapshots/snapshot-names.ts'
+import { buildTimeline, findShownContents, type Timeline } from '../../../src/progress/snapshots/timeline.ts'
+import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../../src/progress/store/manifest.ts'
 
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseUnits } from '../../../src/lab/snapshots/units.ts'
+import { parseUnits } from '../../../src/testbed/snapshots/units.ts'
 
 const unit = (service: string, state: string, job = ''): string =>
   `Id=${service}.service\nActiveState=${state}\nSubState=dead\nUnitFileState=disabled\nJob=${job}\n`

@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest'
-import type { Shell } from '../../../src/engine/engine.ts'
+import type { Shell } from '../../../src/engines/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { openUnlessGraded } from '../../../src/lab/store/grading.ts'
-import { locateHome } from '../../../src/lab/store/home.ts'
-import { acquireLock } from '../../../src/lab/store/lock.ts'
+import { openUnlessGraded } from '../../../src/progress/store/grading.ts'
+import { locateHome } from '../../../src/progress/store/home.ts'
+import { acquireLock } from '../../../src/progress/store/lock.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 it('a grade closes the shells with a reason, and none opens until it has ended', async () => {

@@ -2,8 +2,8 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { type Home, locateHome } from '../../../src/lab/store/home.ts'
-import { readLearner } from '../../../src/lab/store/learner.ts'
+import { type Home, locateHome } from '../../../src/progress/store/home.ts'
+import { readLearner } from '../../../src/progress/store/learner.ts'
 
 const newHome = async (): Promise<Home> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-learner-'))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isAlive, listenUntilExit } from '../../../src/lab/store/liveness.ts'
+import { isAlive, listenUntilExit } from '../../../src/progress/store/liveness.ts'
 
 describe('a process on a system without /proc', () => {
   it('lives for as long as it listens at its socket', async () => {

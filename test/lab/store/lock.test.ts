@@ -5,7 +5,7 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { QuorateError } from '../../../src/common/errors.ts'
+import { QuorateError } from '../../../src/base/errors.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import {
   acquireAutomaticLock,
@@ -13,7 +13,7 @@ import {
   acquireUiLock,
   findHolder,
   waitForLock
-} from '../../../src/lab/store/lock.ts'
+} from '../../../src/progress/store/lock.ts'
 
 let folder: string
 let path: string
@@ -25,7 +25,7 @@ afterEach(() => rm(folder, { recursive: true }))
 
 /** A process that takes the lock, says so, and holds it until it is killed. */
 const holderScript = `
-const { acquireLock } = await import(${JSON.stringify(new URL('../../../src/lab/store/lock.ts', import.meta.url).href)})
+const { acquireLock } = await import(${JSON.stringify(new URL('../../../src/progress/store/lock.ts', import.meta.url).href)})
 try {
   await acquireLock(process.argv[1], 'holder')
   process.stdout.write('held')

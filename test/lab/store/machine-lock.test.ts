@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { describe, expect, it } from 'vitest'
-import { claimPrefix } from '../../../src/lab/machines/addresses.ts'
-import { tryMachineLock, waitForMachineLock } from '../../../src/lab/store/machine-lock.ts'
+import { tryMachineLock, waitForMachineLock } from '../../../src/progress/store/machine-lock.ts'
+import { claimPrefix } from '../../../src/testbed/machines/addresses.ts'
 
 const never = new AbortController().signal
 
@@ -11,7 +11,7 @@ const purpose = `test-${process.pid}`
 
 /** A process that takes the lock, says so, and holds it until it is killed. */
 const holderScript = `
-const { tryMachineLock } = await import(${JSON.stringify(new URL('../../../src/lab/store/machine-lock.ts', import.meta.url).href)})
+const { tryMachineLock } = await import(${JSON.stringify(new URL('../../../src/progress/store/machine-lock.ts', import.meta.url).href)})
 process.stdout.write((await tryMachineLock(process.argv[1])) === undefined ? 'busy' : 'held')
 setInterval(() => {}, 1000)
 `

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { findAttempts, listExamLines, selectCurrentLines } from '../../../src/lab/store/attempts.ts'
-import { upgradeJournal } from '../../../src/lab/store/upgrade-journal.ts'
+import { findAttempts, listExamLines, selectCurrentLines } from '../../../src/progress/journal/attempts.ts'
+import { upgradeJournal } from '../../../src/progress/journal/upgrade-journal.ts'
 import { line } from '../../grade/lab.ts'
 
 const exam = 'midterm'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { readStartErrors } from '../../../src/probe/debian/journal.ts'
+import { readStartErrors } from '../../../src/probes/debian/journal.ts'
 
 /** Starts that failed for a missing user, and then one that worked. */
 const journal = readFileSync('test/fixtures/memcached/journal-missing-user.txt', 'utf8')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { kinds } from '../../../src/probe/general/kinds.ts'
+import { kinds } from '../../../src/probes/general/kinds.ts'
 import { topology } from '../recorded.ts'
 
 const now = `now 1 (sh) S ${'0 '.repeat(18)}100 0`

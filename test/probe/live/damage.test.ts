@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { parseDamage } from '../../../src/probe/live/damage.ts'
+import { parseDamage } from '../../../src/probes/live/damage.ts'
 
 it('damage is listed by kind, with a cause before its effect', () => {
   expect(parseDamage('controller2', 'address 10.77.0.12\nnoise\npackages iproute2\npackages dbus\n')).toMatchObject([

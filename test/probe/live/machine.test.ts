@@ -6,7 +6,7 @@ import { folderWith } from '../../dev/folder.ts'
 const search = (): string => {
   const daemon = `${folderWith({})}/lab-daemon`
   return `ln -s "$(command -v cat)" ${daemon}; mkfifo ${daemon}.in; ${daemon} ${daemon}.in & exec 3>${daemon}.in
-    sh src/probe/live/machine.sh '' lab-daemon ''`
+    sh src/probes/live/machine.sh '' lab-daemon ''`
 }
 
 describe.runIf(process.platform === 'linux')('the search for daemons', () => {

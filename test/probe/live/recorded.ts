@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
-import type { NodeName } from '../../../src/common/topology.ts'
-import { buildSampleScript, readSample, type Sample } from '../../../src/probe/live/sample.ts'
-import { type QueryId, queries } from '../../../src/probe/live/systems.ts'
+import type { NodeName } from '../../../src/base/topology.ts'
+import { buildSampleScript, readSample, type Sample } from '../../../src/probes/live/sample.ts'
+import { type QueryId, queries } from '../../../src/probes/live/systems.ts'
 import { nonce, sectionOf, topology } from '../recorded.ts'
 import { recordingOf, solvedCluster } from '../systems/pacemaker/recorded.ts'
 

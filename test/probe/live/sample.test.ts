@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../src/common/topology.ts'
-import { buildSampleScript, readSample, type Sample } from '../../../src/probe/live/sample.ts'
-import { mapSystems, type QueryId } from '../../../src/probe/live/systems.ts'
+import { nodeNames } from '../../../src/base/topology.ts'
+import { buildSampleScript, readSample, type Sample } from '../../../src/probes/live/sample.ts'
+import { mapSystems, type QueryId } from '../../../src/probes/live/systems.ts'
 import { nonce, topology } from '../recorded.ts'
 import {
   balancerText,

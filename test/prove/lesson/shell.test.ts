@@ -1,9 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { judgeEnd } from '../../../src/authoring/proofs/lesson/lesson-runner.ts'
+import { LessonShell, stoppedMessage } from '../../../src/authoring/proofs/lesson/shell.ts'
 import { readPages } from '../../../src/course/lesson/lesson-steps.ts'
-import { requireCourseLab } from '../../../src/lab/study/study.ts'
-import { judgeEnd } from '../../../src/prove/lesson/lesson-runner.ts'
-import { LessonShell, stoppedMessage } from '../../../src/prove/lesson/shell.ts'
-import { buildShellVariables } from '../../../src/terminal/shell-integration.ts'
+import { requireCourseLab } from '../../../src/progress/study/study.ts'
+import { buildShellVariables } from '../../../src/render/terminal/shell-integration.ts'
 import { localShell } from '../../tui/shell/pty.ts'
 import { original } from '../copy.ts'
 

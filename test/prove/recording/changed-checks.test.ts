@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { nameChangedChecks } from '../../../src/authoring/proofs/recording/changed-checks.ts'
 import { listCheckFacts, listFactChecks } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
-import { listSectionsToJudge, nameSection } from '../../../src/probe/registry.ts'
-import { nameChangedChecks } from '../../../src/prove/recording/changed-checks.ts'
+import { listSectionsToJudge, nameSection } from '../../../src/probes/registry.ts'
 
 it("a changed script is named by its check, and a probe's section by itself", async () => {
   const lab = (await loadCourse('test/fixtures/courses/edited')).labs[0]!

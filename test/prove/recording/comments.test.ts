@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { stripShellComments } from '../../../src/prove/recording/comments.ts'
+import { stripShellComments } from '../../../src/authoring/proofs/recording/comments.ts'
 import { needsLinux } from '../../dev/programs.ts'
 
 const commands = fc.array(

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { splitOutput } from '../../../src/probe/output.ts'
-import { readOutput } from '../../../src/probe/read.ts'
-import { listSections, nameSection } from '../../../src/probe/registry.ts'
-import { answerFromRecording, Outputs } from '../../../src/prove/recording/outputs.ts'
+import { answerFromRecording, Outputs } from '../../../src/authoring/proofs/recording/outputs.ts'
+import { splitOutput } from '../../../src/probes/output.ts'
+import { readOutput } from '../../../src/probes/read.ts'
+import { listSections, nameSection } from '../../../src/probes/registry.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
 
 const sections = listSections(['oslo'])

@@ -1,10 +1,10 @@
 import { copyFileSync, cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { nameRehearsal, planRehearsals, type Rehearsal } from '../../../src/authoring/proofs/prove-drills.ts'
+import { replayRehearsal } from '../../../src/authoring/proofs/recording/replay-drill.ts'
 import type { Drill } from '../../../src/course/drills/drills.ts'
 import { loadDrills } from '../../../src/course/drills/read.ts'
-import { nameRehearsal, planRehearsals, type Rehearsal } from '../../../src/prove/prove-drills.ts'
-import { replayRehearsal } from '../../../src/prove/recording/replay-drill.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { original } from '../copy.ts'
 

@@ -2,16 +2,24 @@ import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, writeFileS
 import { join } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { hashImage } from '../../../src/authoring/proofs/recording/digests.ts'
+import type { LabRecording } from '../../../src/authoring/proofs/recording/format.ts'
+import {
+  listStatesToRecord,
+  removeLeftovers,
+  storeRecording
+} from '../../../src/authoring/proofs/recording/record-lab.ts'
+import {
+  type LabReplay,
+  readLabRecordings,
+  replayRecording
+} from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import { type CourseLab, isExperiment } from '../../../src/course/course.ts'
 import { writeRecording } from '../../../src/course/recordings.ts'
 import type { CheckDefinition } from '../../../src/course/schema/check.ts'
-import { requireCourseLab } from '../../../src/lab/study/study.ts'
-import { notUnderstood } from '../../../src/probe/probe.ts'
-import { probes } from '../../../src/probe/registry.ts'
-import { hashImage } from '../../../src/prove/recording/digests.ts'
-import type { LabRecording } from '../../../src/prove/recording/format.ts'
-import { listStatesToRecord, removeLeftovers, storeRecording } from '../../../src/prove/recording/record-lab.ts'
-import { type LabReplay, readLabRecordings, replayRecording } from '../../../src/prove/recording/replay-lab.ts'
+import { notUnderstood } from '../../../src/probes/probe.ts'
+import { probes } from '../../../src/probes/registry.ts'
+import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { copyOf, editFile, original, replay } from '../copy.ts'
 
 const tour = requireCourseLab(original, 'lab-tour')
@@ -126,9 +134,9 @@ describe('a recording is stale', () => {
   it('where a section that its lab reads has another script, and not in other labs', async () => {
     // Loaded anew, because the digest of a section is computed once.
     vi.resetModules()
-    const changed = await import('../../../src/probe/registry.ts')
+    const changed = await import('../../../src/probes/registry.ts')
     Object.assign(changed.probes.site.sections.banner, { command: 'cat /etc/motd' })
-    const { replayLab } = await import('../../../src/prove/recording/replay-lab.ts')
+    const { replayLab } = await import('../../../src/authoring/proofs/recording/replay-lab.ts')
     const solved = { release: 13, states: ['solved'], locale: 'en' } as const
     expect(stale(await replayLab(original, tour, solved))).toEqual({ solved: ['section site.banner'] })
     expect((await replayLab(original, memcached, solved)).proof.ok).toBe(true)

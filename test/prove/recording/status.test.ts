@@ -1,19 +1,19 @@
 import { cpSync, globSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { formatProof } from '../../../src/cli/check/proof-text.ts'
-import { readRecording, writeRecording } from '../../../src/course/recordings.ts'
-import { type LabRecording, labRecordingSchema } from '../../../src/prove/recording/format.ts'
-import { listStateInputs } from '../../../src/prove/recording/inputs.ts'
-import { listStatesToRecord, readKeptExperiments } from '../../../src/prove/recording/record-lab.ts'
+import { type LabRecording, labRecordingSchema } from '../../../src/authoring/proofs/recording/format.ts'
+import { listStateInputs } from '../../../src/authoring/proofs/recording/inputs.ts'
+import { listStatesToRecord, readKeptExperiments } from '../../../src/authoring/proofs/recording/record-lab.ts'
 import {
   type LabReplay,
   readLabRecordings,
   replayRecording,
   restoreSetting
-} from '../../../src/prove/recording/replay-lab.ts'
-import { stampInputs } from '../../../src/prove/recording/stamps.ts'
-import { countStatuses, rateRecording } from '../../../src/prove/recording/status.ts'
+} from '../../../src/authoring/proofs/recording/replay-lab.ts'
+import { stampInputs } from '../../../src/authoring/proofs/recording/stamps.ts'
+import { countStatuses, rateRecording } from '../../../src/authoring/proofs/recording/status.ts'
+import { formatProof } from '../../../src/cli/check/proof-text.ts'
+import { readRecording, writeRecording } from '../../../src/course/recordings.ts'
 import { copyOf, editFile, plainPage, replay } from '../copy.ts'
 
 const statuses = ({ all }: LabReplay) => Object.fromEntries(all.map(({ states, status }) => [states[0], status]))

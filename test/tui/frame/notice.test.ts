@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { environmentError } from '../../../src/common/errors.ts'
+import { environmentError } from '../../../src/base/errors.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { measureWidth } from '../../../src/terminal/cells.ts'
-import { createPaint } from '../../../src/terminal/paint.ts'
+import { measureWidth } from '../../../src/render/terminal/cells.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { bindings } from '../../../src/tui/frame/keys.ts'
 import { drawNotice, formatError } from '../../../src/tui/frame/notice.ts'
 

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import InkOutput from '../../../node_modules/ink/build/output.js'
-import { formatLink } from '../../../src/terminal/link.ts'
-import { createPaint } from '../../../src/terminal/paint.ts'
+import { formatLink } from '../../../src/render/terminal/link.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { cacheRows, type OutputClass } from '../../../src/tui/frame/row-cache.ts'
 
 const RowCachingOutput = cacheRows(InkOutput)

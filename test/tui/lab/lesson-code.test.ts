@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, it } from 'vitest'
-import { nodeNames } from '../../../src/common/topology.ts'
+import { nodeNames } from '../../../src/base/topology.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import type { MarkdownPage } from '../../../src/markdown/render.ts'
-import { createPaint } from '../../../src/terminal/paint.ts'
+import type { MarkdownPage } from '../../../src/render/markdown/render.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { markChosenCode, renderWithCode } from '../../../src/tui/lab/lesson-code.ts'
 
 it('says above the chosen block on which controllers it was typed', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createPaint } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { markMatches, searchPassages, splitPassages } from '../../../src/tui/lab/search.ts'
 
 const lesson = `## Transfers

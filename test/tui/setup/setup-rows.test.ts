@@ -1,12 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
+import type { DoctorFinding, DoctorFindingId } from '../../../src/engines/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
-import { measureWidth } from '../../../src/terminal/cells.ts'
-import { createPaint } from '../../../src/terminal/paint.ts'
+import { measureWidth } from '../../../src/render/terminal/cells.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
+import { planSetup, type Survey } from '../../../src/testbed/machines/setup-plan.ts'
 import { drawSurvey, formatMegabytes } from '../../../src/tui/setup/setup-rows.ts'
 
 const paint = createPaint(false, true)

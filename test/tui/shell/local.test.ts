@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { measureWidth } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import { needs } from '../../dev/programs.ts'
 import { openLocalShell, plain, shows, type } from './pty.ts'
 

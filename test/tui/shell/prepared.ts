@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from 'vitest'
-import type { AttachableShell, TerminalSize } from '../../../src/process/terminal.ts'
+import type { AttachableShell, TerminalSize } from '../../../src/base/programs/terminal.ts'
 import { EmbeddedShell } from '../../../src/tui/shell/EmbeddedShell.ts'
 import { colorful } from './pty.ts'
 

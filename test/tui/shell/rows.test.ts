@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
-import { measureWidth } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import type { Capabilities, ColorDepth } from '../../../src/tui/frame/capabilities.ts'
 import { Emulator } from '../../../src/tui/shell/emulator.ts'
 import { drawScreen } from '../../../src/tui/shell/rows.ts'

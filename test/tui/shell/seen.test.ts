@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { recipeFolder } from '../../../src/engine/image/recipe.ts'
-import { CommandReader, type SeenCommand } from '../../../src/terminal/command-reader.ts'
-import { buildShellVariables } from '../../../src/terminal/shell-integration.ts'
+import { recipeFolder } from '../../../src/engines/image/recipe.ts'
+import { CommandReader, type SeenCommand } from '../../../src/render/terminal/command-reader.ts'
+import { buildShellVariables } from '../../../src/render/terminal/shell-integration.ts'
 import { openLocalShell, shows, textOf, type } from './pty.ts'
 
 const block = { lab: 'ntp', id: 'first' }

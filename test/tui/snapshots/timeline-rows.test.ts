@@ -1,16 +1,16 @@
 import { fileURLToPath } from 'node:url'
 import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { formatAge } from '../../../src/base/text/elapsed.ts'
 import type { Course } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import type { Milestone, Timeline } from '../../../src/lab/snapshots/timeline.ts'
-import { noContents, noWork } from '../../../src/lab/store/contents.ts'
-import { measureWidth } from '../../../src/terminal/cells.ts'
-import { createPaint } from '../../../src/terminal/paint.ts'
-import { formatAge } from '../../../src/text/elapsed.ts'
+import type { Milestone, Timeline } from '../../../src/progress/snapshots/timeline.ts'
+import { noContents, noWork } from '../../../src/progress/store/contents.ts'
+import { measureWidth } from '../../../src/render/terminal/cells.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
 import {
   drawMilestone,
   drawTimeline,

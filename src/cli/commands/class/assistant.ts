@@ -1,11 +1,11 @@
 // An assistant logs in to the instructor's account with a key that can run only the commands of this file.
 
 import { join } from 'node:path'
+import { callError } from '../../../base/errors.ts'
+import { readShortText } from '../../../base/files/read-text.ts'
+import { quoteShellWord } from '../../../base/text/shell-word.ts'
 import { parseSshKey } from '../../../class/ssh-key.ts'
 import { requireClass } from '../../../class/store.ts'
-import { callError } from '../../../common/errors.ts'
-import { readShortText } from '../../../text/read-text.ts'
-import { quoteShellWord } from '../../../text/shell-word.ts'
 import type { CommandHandler } from '../../context.ts'
 import { run as gradebook } from '../gradebook.ts'
 import { run as grade } from './grade.ts'

@@ -1,5 +1,7 @@
 // This module has the commands for a day of teaching.
 
+import { callError, environmentError, exitCodeOf } from '../../../base/errors.ts'
+import { pause } from '../../../base/pause.ts'
 import { closeSeat, fetchWork, noteOpening, openSeat, withDesk } from '../../../class/acts.ts'
 import { fetchRunningDesks } from '../../../class/backup/fetch.ts'
 import { createPassword } from '../../../class/enrol.ts'
@@ -10,9 +12,7 @@ import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefin
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
-import { callError, environmentError, exitCodeOf } from '../../../common/errors.ts'
-import { acquireLock } from '../../../lab/store/lock.ts'
-import { pause } from '../../../runtime/pause.ts'
+import { acquireLock } from '../../../progress/store/lock.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 import { changeClass, explainError, loadRulesAndWarn, printResults, runForLearners, withClass } from './common.ts'

@@ -1,15 +1,15 @@
 // This module writes the lines that `class exam` prints while it runs.
 
+import { Interrupted, toQuorateError } from '../../../base/errors.ts'
+import { quoteShellWord } from '../../../base/text/shell-word.ts'
 import { type ClassAttempt, findAttemptError, locateExamHome } from '../../../class/exam/attempt.ts'
 import type { ClockEvent } from '../../../class/exam/proctor.ts'
 import { listExamRemarks } from '../../../class/results.ts'
 import type { ClassMember } from '../../../class/store.ts'
-import { Interrupted, toQuorateError } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
-import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
-import { readJournal } from '../../../lab/store/journal.ts'
-import { quoteShellWord } from '../../../text/shell-word.ts'
+import { reportExamDoubts } from '../../../grading/scoring/exams.ts'
+import { readJournal } from '../../../progress/journal/journal.ts'
 import type { CliContext } from '../../context.ts'
 import { explainError } from './common.ts'
 

@@ -1,5 +1,7 @@
 // This module moves the learners to the seats of an exam, and back to their own seats.
 
+import { QuorateError } from '../../../base/errors.ts'
+import { pause } from '../../../base/pause.ts'
 import type { AdjustmentsOf } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { readAttemptOrError } from '../../../class/exam/attempt.ts'
@@ -9,11 +11,9 @@ import type { Notices } from '../../../class/exam/notices.ts'
 import { retryFailed } from '../../../class/exam/retry.ts'
 import type { ClassMember } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
-import { QuorateError } from '../../../common/errors.ts'
 import { extendExam } from '../../../course/grading/exam.ts'
 import type { Exam } from '../../../course/schema/course.ts'
-import { findAllowance, isExcused } from '../../../grade/gradebook/adjustments.ts'
-import { pause } from '../../../runtime/pause.ts'
+import { findAllowance, isExcused } from '../../../grading/gradebook/adjustments.ts'
 import type { CliContext } from '../../context.ts'
 import { createSiteUpdater, loadRules, lockClassInTurn, runForLearners } from './common.ts'
 

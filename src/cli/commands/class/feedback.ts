@@ -1,7 +1,7 @@
-import type { GradeDocument, GradedItem } from '../../../grade/report/document.ts'
-import type { Study } from '../../../lab/study/study.ts'
-import { createPaint } from '../../../terminal/paint.ts'
-import { wrapText } from '../../../terminal/wrap.ts'
+import type { GradeDocument, GradedItem } from '../../../grading/report/document.ts'
+import type { Study } from '../../../progress/study/study.ts'
+import { createPaint } from '../../../render/terminal/paint.ts'
+import { wrapText } from '../../../render/terminal/wrap.ts'
 import type { CliContext } from '../../context.ts'
 import { formatGrade } from '../../grading/grade-text.ts'
 

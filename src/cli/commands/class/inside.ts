@@ -2,13 +2,13 @@
 
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
+import { environmentError } from '../../../base/errors.ts'
 import { gateSchema, runGate } from '../../../class/gate/server.ts'
 import { inside } from '../../../class/names.ts'
-import { environmentError } from '../../../common/errors.ts'
-import { withTestbed } from '../../../lab/machines/session.ts'
-import { listNewExamLines } from '../../../lab/store/attempts.ts'
-import { readJson } from '../../../lab/store/files.ts'
-import { appendJournal, parseJournal, readAllLines } from '../../../lab/store/journal.ts'
+import { listNewExamLines } from '../../../progress/journal/attempts.ts'
+import { appendJournal, parseJournal, readAllLines } from '../../../progress/journal/journal.ts'
+import { readJson } from '../../../progress/store/files.ts'
+import { withTestbed } from '../../../testbed/machines/session.ts'
 import type { CommandHandler } from '../../context.ts'
 
 /** Runs `quorate class gate`, the process of a gate. */

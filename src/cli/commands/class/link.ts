@@ -1,7 +1,7 @@
+import { callError } from '../../../base/errors.ts'
 import { requireNamedLearners } from '../../../class/store.ts'
 import { getRoomOwner, makeLink } from '../../../class/web/links.ts'
 import { readWebSettings } from '../../../class/web/logins.ts'
-import { callError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
 import { changeClass } from './common.ts'
 

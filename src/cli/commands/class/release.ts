@@ -1,8 +1,8 @@
+import { callError } from '../../../base/errors.ts'
 import { readClassAttempt } from '../../../class/exam/attempt.ts'
 import { findOffer } from '../../../class/exam/clock.ts'
 import { findExamProcess } from '../../../class/exam/heartbeat.ts'
 import { requireNamedLearners } from '../../../class/store.ts'
-import { callError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
 import { withClass } from './common.ts'
 

@@ -1,3 +1,5 @@
+import { callError } from '../../../base/errors.ts'
+import { stripControl } from '../../../base/text/control.ts'
 import {
   changeClassAttempt,
   findAttemptError,
@@ -11,9 +13,7 @@ import { refuseWhileGrading } from '../../../class/locks.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import { findSeat, getExamLock } from '../../../class/store.ts'
 import { atSeat } from '../../../class/work.ts'
-import { callError } from '../../../common/errors.ts'
-import { findHolder } from '../../../lab/store/lock.ts'
-import { stripControl } from '../../../text/control.ts'
+import { findHolder } from '../../../progress/store/lock.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 import { changeClass, loadRules, parseNumberOption, requireExam, requireLearner } from './common.ts'

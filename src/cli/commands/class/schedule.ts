@@ -1,6 +1,6 @@
+import { toQuorateError } from '../../../base/errors.ts'
 import { ensureSchedule } from '../../../class/backup/scheduler.ts'
 import type { OpenClass } from '../../../class/store.ts'
-import { toQuorateError } from '../../../common/errors.ts'
 import type { CliContext } from '../../context.ts'
 import { explainError } from './common.ts'
 

@@ -1,8 +1,8 @@
 // This module renders the logins of a class as one page to print and cut up.
 
-import { html, Markup } from '../../../html/markup.ts'
-import { renderDocumentPage } from '../../../html/page.ts'
 import type { Language } from '../../../i18n/messages.ts'
+import { html, Markup } from '../../../render/html/markup.ts'
+import { renderDocumentPage } from '../../../render/html/page.ts'
 
 export interface Slip {
   readonly student: string

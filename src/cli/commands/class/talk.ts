@@ -1,15 +1,15 @@
 // These commands send the instructor's messages to learners, and show what learners have typed.
 
+import { callError, environmentError } from '../../../base/errors.ts'
+import { readShortText } from '../../../base/files/read-text.ts'
+import { stripControl } from '../../../base/text/control.ts'
 import { deskHome } from '../../../class/names.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { ShellHistory } from '../../../class/seats/history.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
-import { callError, environmentError } from '../../../common/errors.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
-import { stripControl } from '../../../text/control.ts'
-import { readShortText } from '../../../text/read-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { printResults, requireLearner, runForLearners, withClass } from './common.ts'
 

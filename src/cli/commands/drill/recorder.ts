@@ -1,4 +1,4 @@
-import { runRecorder } from '../../../drill/run/recorder.ts'
+import { runRecorder } from '../../../testbed/drills/recorder.ts'
 import type { CommandHandler } from '../../context.ts'
 
 /** Runs `quorate drill-recorder`, the client of a drill. Quorate starts this process itself. */

@@ -1,7 +1,7 @@
-import type { Release } from '../../../common/release.ts'
-import { withTestbed } from '../../../lab/machines/session.ts'
-import type { Study } from '../../../lab/study/study.ts'
-import { Checkpoints } from '../../../prove/checkpoints.ts'
+import { Checkpoints } from '../../../authoring/proofs/checkpoints.ts'
+import type { Release } from '../../../base/release.ts'
+import type { Study } from '../../../progress/study/study.ts'
+import { withTestbed } from '../../../testbed/machines/session.ts'
 import type { CliContext } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 

@@ -1,7 +1,7 @@
 // This module binds the keys for help in a challenge.
 
 import type { Help } from '../../../course/challenge/kinds.ts'
-import { offerHelp, requireHelp } from '../../../lab/actions/help.ts'
+import { offerHelp, requireHelp } from '../../../testbed/actions/help.ts'
 import type { Foot } from '../../frame/Frame.tsx'
 import type { CommandHandlers } from '../../frame/keys.ts'
 import type { Ui } from '../../frame/ui.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findDenial } from '../../../../src/probe/systems/chrony/access.ts'
+import { findDenial } from '../../../../src/probes/systems/chrony/access.ts'
 
 const denial = (...lines: readonly string[]) =>
   findDenial(

@@ -4,7 +4,7 @@ import {
   findDaemonOptions,
   leavesClockAlone,
   readChronyConfiguration
-} from '../../../../src/probe/systems/chrony/configuration.ts'
+} from '../../../../src/probes/systems/chrony/configuration.ts'
 
 const read = (lines: readonly string[], exitCode = 0) => readChronyConfiguration({ output: lines.join('\n'), exitCode })
 

@@ -2,7 +2,7 @@ import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { readNtpAnswers, type TimeServer, timeSection } from '../../../../src/probe/systems/chrony/ntp.ts'
+import { readNtpAnswers, type TimeServer, timeSection } from '../../../../src/probes/systems/chrony/ntp.ts'
 import { topology } from '../../recorded.ts'
 import { printed, runsProbes } from '../../run-section.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { buildTopology, type NodeName } from '../../../../src/common/topology.ts'
-import type { NodeFacts, ProbeId } from '../../../../src/probe/registry.ts'
+import { buildTopology, type NodeName } from '../../../../src/base/topology.ts'
+import type { NodeFacts, ProbeId } from '../../../../src/probes/registry.ts'
 import { readRecorded } from '../../recorded.ts'
 
 /** The addresses in the recordings of the lab ntp. */

@@ -5,7 +5,7 @@ import {
   mergeSettings,
   readCorosyncConfiguration,
   readNodeList
-} from '../../../../src/probe/systems/corosync/configuration.ts'
+} from '../../../../src/probes/systems/corosync/configuration.ts'
 
 const file = `# a comment
 totem {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { buildTopology } from '../../../../src/common/topology.ts'
+import { buildTopology } from '../../../../src/base/topology.ts'
 import {
   configurationSection,
   listMissing,
@@ -11,12 +11,12 @@ import {
   readGaleraConfiguration,
   readMembers,
   readSaved
-} from '../../../../src/probe/systems/galera/configuration.ts'
-import { readLog } from '../../../../src/probe/systems/galera/log.ts'
-import { peersSection, readPeers } from '../../../../src/probe/systems/galera/peers.ts'
-import { findProviderOption, readGaleraStatus } from '../../../../src/probe/systems/galera/status.ts'
-import { readTransfer } from '../../../../src/probe/systems/galera/transfer.ts'
-import { readValidation } from '../../../../src/probe/systems/galera/validation.ts'
+} from '../../../../src/probes/systems/galera/configuration.ts'
+import { readLog } from '../../../../src/probes/systems/galera/log.ts'
+import { peersSection, readPeers } from '../../../../src/probes/systems/galera/peers.ts'
+import { findProviderOption, readGaleraStatus } from '../../../../src/probes/systems/galera/status.ts'
+import { readTransfer } from '../../../../src/probes/systems/galera/transfer.ts'
+import { readValidation } from '../../../../src/probes/systems/galera/validation.ts'
 import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
 
 /** The addresses in these recordings. */

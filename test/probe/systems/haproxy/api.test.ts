@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../../src/common/topology.ts'
-import { api } from '../../../../src/probe/systems/haproxy/api.ts'
+import { nodeNames } from '../../../../src/base/topology.ts'
+import { api } from '../../../../src/probes/systems/haproxy/api.ts'
 import { edit, sectionOf, withSection } from '../../recorded.ts'
 import { strictFacts } from '../../schema.ts'
 import { factsOf, given, having, known, solved } from './recorded.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../../src/common/topology.ts'
-import { clustercheck } from '../../../../src/probe/systems/haproxy/clustercheck.ts'
+import { nodeNames } from '../../../../src/base/topology.ts'
+import { clustercheck } from '../../../../src/probes/systems/haproxy/clustercheck.ts'
 import { withSection } from '../../recorded.ts'
 import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
 import { strictFacts } from '../../schema.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { readHaproxyConfiguration, splitHaproxyLine } from '../../../../src/probe/systems/haproxy/configuration.ts'
+import { readHaproxyConfiguration, splitHaproxyLine } from '../../../../src/probes/systems/haproxy/configuration.ts'
 
 const proxy = (text: string, name = 'galera') => {
   const found = readHaproxyConfiguration(text).proxies.find((one) => one.name === name)

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
-import { type Release, releases } from '../../../../src/common/release.ts'
-import { type NodeName, nodeNames } from '../../../../src/common/topology.ts'
-import type { KnownFacts, NodeFacts, ProbeId } from '../../../../src/probe/registry.ts'
+import { type Release, releases } from '../../../../src/base/release.ts'
+import { type NodeName, nodeNames } from '../../../../src/base/topology.ts'
+import type { KnownFacts, NodeFacts, ProbeId } from '../../../../src/probes/registry.ts'
 import { edit, readRecorded, withSection } from '../../recorded.ts'
 
 /** The probes of this system, in the order in which they were recorded. */

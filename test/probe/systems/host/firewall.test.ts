@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { readFirewall } from '../../../../src/probe/systems/host/firewall.ts'
+import { readFirewall } from '../../../../src/probes/systems/host/firewall.ts'
 
 const read = (output: string, exitCode = 0) => readFirewall({ output, exitCode }, '10.77')
 

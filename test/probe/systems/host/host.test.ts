@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../../src/common/topology.ts'
-import { host } from '../../../../src/probe/systems/host/host.ts'
+import { nodeNames } from '../../../../src/base/topology.ts'
+import { host } from '../../../../src/probes/systems/host/host.ts'
 import { edit, factsOf, solved, withSection } from '../../recorded.ts'
 import { strictFacts } from '../../schema.ts'
 

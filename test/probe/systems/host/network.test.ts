@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../../../src/common/topology.ts'
-import { network } from '../../../../src/probe/systems/host/network.ts'
+import { buildTopology } from '../../../../src/base/topology.ts'
+import { network } from '../../../../src/probes/systems/host/network.ts'
 import { strictFacts } from '../../schema.ts'
 
 const context = { node: 'controller1', topology: buildTopology('10.81') } as const

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../../../src/common/topology.ts'
-import { site } from '../../../../src/probe/systems/host/site.ts'
+import { buildTopology } from '../../../../src/base/topology.ts'
+import { site } from '../../../../src/probes/systems/host/site.ts'
 import { strictFacts } from '../../schema.ts'
 
 const context = { node: 'controller2', topology: buildTopology('10.81') } as const

@@ -4,7 +4,7 @@ import {
   areSameOptions,
   readFileArguments,
   readMemcachedOptions
-} from '../../../../src/probe/systems/memcached/options.ts'
+} from '../../../../src/probes/systems/memcached/options.ts'
 
 const read = (line: string) => readMemcachedOptions(readFileArguments(line))
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { notRun } from '../../../../src/probe/probe.ts'
-import { readLogs } from '../../../../src/probe/systems/openstack/log.ts'
+import { notRun } from '../../../../src/probes/probe.ts'
+import { readLogs } from '../../../../src/probes/systems/openstack/log.ts'
 
 const now = new Date().toISOString().replace('T', ' ').replace('Z', '')
 const logged = (level: string, text: string, time = now): string =>
@@ -9,7 +9,7 @@ const logged = (level: string, text: string, time = now): string =>
 
 const read = (...lines: readonly string[]) => {
   const options = { input: `${lines.join('\n')}\n`, encoding: 'utf8', env: { ...process.env, TZ: 'UTC' } } as const
-  const output = execFileSync('sh', ['src/probe/systems/openstack/errors.sh'], options)
+  const output = execFileSync('sh', ['src/probes/systems/openstack/errors.sh'], options)
   return readLogs({ log: { output, exitCode: 0 }, journal: notRun })
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { buildTopology } from '../../../../src/common/topology.ts'
-import { classifyUrl } from '../../../../src/probe/systems/openstack/service.ts'
+import { buildTopology } from '../../../../src/base/topology.ts'
+import { classifyUrl } from '../../../../src/probes/systems/openstack/service.ts'
 
 describe('the host in the URL of a service', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { listUnreadOptions } from '../../../../src/probe/systems/openstack/unread.ts'
+import { listUnreadOptions } from '../../../../src/probes/systems/openstack/unread.ts'
 
 const sample = '[DEFAULT]\nenabled_backends\n[backend]\nbackend_host\n[database]\nconnection\n'
 

@@ -5,7 +5,7 @@ import {
   parseOsloList,
   parseOsloNumber,
   readOsloConfiguration
-} from '../../../../src/probe/systems/oslo/configuration.ts'
+} from '../../../../src/probes/systems/oslo/configuration.ts'
 
 const value = (text: string, section = 'cache', option = 'servers') => {
   const config = readOsloConfiguration(text)

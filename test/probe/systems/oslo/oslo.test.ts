@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../../src/common/topology.ts'
-import { oslo, readServerList } from '../../../../src/probe/systems/oslo/oslo.ts'
+import { nodeNames } from '../../../../src/base/topology.ts'
+import { oslo, readServerList } from '../../../../src/probes/systems/oslo/oslo.ts'
 import { factsOf, solved, topology, withSection } from '../../recorded.ts'
 import { strictFacts } from '../../schema.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { buildTopology, type NodeName } from '../../../../src/common/topology.ts'
-import { fencing } from '../../../../src/probe/systems/pacemaker/fencing-log.ts'
+import { buildTopology, type NodeName } from '../../../../src/base/topology.ts'
+import { fencing } from '../../../../src/probes/systems/pacemaker/fencing-log.ts'
 
 const logOf = (node: NodeName): string =>
   readFileSync(`test/fixtures/pacemaker/failed-stop.${node}.fencing.txt`, 'utf8')

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { readAgentErrors, readFatalError } from '../../../../src/probe/systems/pacemaker/journal.ts'
+import { readAgentErrors, readFatalError } from '../../../../src/probes/systems/pacemaker/journal.ts'
 
 /** A fence device without `ssl_insecure`, and then an address without its agent. Both were mended. */
 const journal = readFileSync('test/fixtures/pacemaker/agent-errors.txt', 'utf8')

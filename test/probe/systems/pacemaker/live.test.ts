@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { nodeNames } from '../../../../src/common/topology.ts'
-import { pacemakerLive } from '../../../../src/probe/systems/pacemaker/live.ts'
+import { nodeNames } from '../../../../src/base/topology.ts'
+import { pacemakerLive } from '../../../../src/probes/systems/pacemaker/live.ts'
 
 const solved = readFileSync('test/fixtures/pacemaker/reach.controller3.crm_mon.0.txt', 'utf8')
 const thirdCopy = /<resource id="reach"[^>]*>\s*<node name="controller3"[^>]*>/

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import type { Release } from '../../../../src/common/release.ts'
-import type { NodeName } from '../../../../src/common/topology.ts'
-import type { NodeFacts, ProbeId } from '../../../../src/probe/registry.ts'
+import type { Release } from '../../../../src/base/release.ts'
+import type { NodeName } from '../../../../src/base/topology.ts'
+import type { NodeFacts, ProbeId } from '../../../../src/probes/registry.ts'
 import { readRecorded, withSection } from '../../recorded.ts'
 
 /** The probes of the cluster stack, in the order of the recordings. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readCib } from '../../../../src/probe/systems/pacemaker/configuration.ts'
+import { readCib } from '../../../../src/probes/systems/pacemaker/configuration.ts'
 
 const resourcesOf = (resources: string) =>
   readCib(`<configuration><crm_config/><resources>${resources}</resources><constraints/></configuration>`)?.resources

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readXml } from '../../../../src/probe/systems/pacemaker/xml.ts'
+import { readXml } from '../../../../src/probes/systems/pacemaker/xml.ts'
 
 const document = (name: string, characters = 100): string => `<cib name="${name}">${' '.repeat(characters)}</cib>`
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { listMetrics } from '../../../../src/probe/systems/prometheus/prometheus.ts'
+import { listMetrics } from '../../../../src/probes/systems/prometheus/prometheus.ts'
 
 it.each([
   ['vector(1)', []],

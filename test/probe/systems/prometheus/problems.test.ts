@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { notRun } from '../../../../src/probe/probe.ts'
-import { readProblems } from '../../../../src/probe/systems/prometheus/problems.ts'
+import { notRun } from '../../../../src/probes/probe.ts'
+import { readProblems } from '../../../../src/probes/systems/prometheus/problems.ts'
 
 const known = 'label: job\nlabel: status\nlabel: alertname\njob: queues\n'
 const findEmpty = (query: string, more = '') =>

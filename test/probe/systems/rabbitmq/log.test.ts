@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Problem, readLog } from '../../../../src/probe/systems/rabbitmq/log.ts'
+import { type Problem, readLog } from '../../../../src/probes/systems/rabbitmq/log.ts'
 
 const recorded = (name: string): string => readFileSync(`test/fixtures/rabbitmq/log/${name}.txt`, 'utf8')
 

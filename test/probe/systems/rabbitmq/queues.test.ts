@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { Policy, Queue } from '../../../../src/probe/systems/rabbitmq/broker.ts'
+import type { Policy, Queue } from '../../../../src/probes/systems/rabbitmq/broker.ts'
 import {
   classifyMirroring,
   classifyServiceQueues,
   findServicePolicy,
   listDroppingQueues,
   readQueues
-} from '../../../../src/probe/systems/rabbitmq/queues.ts'
+} from '../../../../src/probes/systems/rabbitmq/queues.ts'
 
 const all = ['rabbit@controller1', 'rabbit@controller2', 'rabbit@controller3']
 const [one = '', two = ''] = all

@@ -2,7 +2,7 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { type Log, logSection, type Problem, readLog } from '../../../../src/probe/systems/rabbitmq/log.ts'
+import { type Log, logSection, type Problem, readLog } from '../../../../src/probes/systems/rabbitmq/log.ts'
 import { topology } from '../../recorded.ts'
 import { printed, runsProbes } from '../../run-section.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
-import type { ClusterFacts } from '../../../../src/check/evaluate.ts'
-import type { NodeName } from '../../../../src/common/topology.ts'
-import type { KnownFacts, NodeFacts } from '../../../../src/probe/registry.ts'
+import type { NodeName } from '../../../../src/base/topology.ts'
+import type { ClusterFacts } from '../../../../src/checks/judge/evaluate.ts'
+import type { KnownFacts, NodeFacts } from '../../../../src/probes/registry.ts'
 import { edit, readRecorded } from '../../recorded.ts'
 
 /**

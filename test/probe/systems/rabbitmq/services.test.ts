@@ -2,15 +2,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { buildTopology } from '../../../../src/common/topology.ts'
-import type { Login } from '../../../../src/probe/systems/rabbitmq/broker.ts'
+import { buildTopology } from '../../../../src/base/topology.ts'
+import type { Login } from '../../../../src/probes/systems/rabbitmq/broker.ts'
 import {
   findWorstConnection,
   findWorstQueues,
   readServices,
   serviceSection
-} from '../../../../src/probe/systems/rabbitmq/services.ts'
-import { serviceFiles } from '../../../../src/probe/systems/rabbitmq/transport.ts'
+} from '../../../../src/probes/systems/rabbitmq/services.ts'
+import { serviceFiles } from '../../../../src/probes/systems/rabbitmq/transport.ts'
 import { printed, runsProbes } from '../../run-section.ts'
 
 const topology = buildTopology('10.99')

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readStartErrors } from '../../../../src/probe/systems/rabbitmq/start-errors.ts'
+import { readStartErrors } from '../../../../src/probes/systems/rabbitmq/start-errors.ts'
 
 const now = Date.parse('2026-07-01T12:00:00Z') / 1000
 

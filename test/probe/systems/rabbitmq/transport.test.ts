@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildTopology, nodeNames } from '../../../../src/common/topology.ts'
-import { readTransport } from '../../../../src/probe/systems/rabbitmq/transport.ts'
+import { buildTopology, nodeNames } from '../../../../src/base/topology.ts'
+import { readTransport } from '../../../../src/probes/systems/rabbitmq/transport.ts'
 
 const topology = buildTopology('10.99')
 const read = (text: string) => readTransport(text, topology)

@@ -1,0 +1,84 @@
+// This module lists the faults that a learner can cause on the real controllers, and their victims.
+
+import { callError, environmentError } from '../../base/errors.ts'
+import { type NodeName, nodeNames } from '../../base/topology.ts'
+import type { Course } from '../../course/course.ts'
+import { requireDrillItem } from '../../course/drills/drills.ts'
+import type { ExperimentStep } from '../../course/schema/check.ts'
+import type { Language } from '../../i18n/messages.ts'
+import type { Study } from '../../progress/study/build-study.ts'
+import { type ClusterState, listHolders } from '../live/cluster-state.ts'
+import type { LiveSnapshot } from '../live/live-snapshot.ts'
+
+/** The engine causes these faults, so every course has them. Other faults are scripts of the course's experiments. */
+const machineFaults = ['hang', 'switch-off', 'break-bmc', 'power-cut'] as const
+
+export interface MenuFault {
+  readonly id: string
+  readonly title: string
+  readonly hasVictim: boolean
+  readonly cause: (typeof machineFaults)[number] | readonly ExperimentStep[]
+}
+
+/** @param snapshot hides the faults of services that are installed nowhere */
+export const listFaults = (
+  { menuFaults = [] }: Course,
+  language: Language,
+  snapshot?: LiveSnapshot
+): readonly MenuFault[] => {
+  const ofCourse = menuFaults.flatMap(({ id, menu, inject: ofExperiments }) => {
+    const inject = menu?.inject ?? ofExperiments
+    const needs = menu?.needs
+    const isInstalled =
+      needs === undefined ||
+      snapshot === undefined ||
+      Object.values(snapshot.nodes).some(
+        (node) =>
+          node.kind !== 'unseen' && node.sample !== undefined && node.sample.machine.services[needs].kind !== 'absent'
+      )
+    const hasVictim = inject.some(({ on }) => typeof on === 'object' && 'kept' in on)
+    return menu && isInstalled ? { id, title: menu.title[language.locale], hasVictim, cause: inject, needs } : []
+  })
+  const ofMachines = machineFaults.map((id) => ({
+    id,
+    title: language.messages.faults.machineFaults[id],
+    hasVictim: id !== 'power-cut',
+    cause: id
+  }))
+  return [...ofCourse.filter(({ needs }) => !needs), ...ofMachines, ...ofCourse.filter(({ needs }) => needs)]
+}
+
+const victimNames = [...nodeNames, 'holder', 'writer'] as const
+
+/** A victim is a controller, the holder of the VIP, or the controller whose database gets the writes. */
+export type VictimName = (typeof victimNames)[number]
+
+export interface FaultOrder {
+  readonly fault: MenuFault
+  readonly victim: VictimName | undefined
+}
+
+/** @throws call errors for an unknown name, and for a victim that is missing or needless */
+export const parseFaultOrder = (faults: readonly MenuFault[], id: string, victim: string | undefined): FaultOrder => {
+  const fault = requireDrillItem('fault', faults, id)
+  const found = victimNames.find((name) => name === victim)
+  if (fault.hasVictim ? found === undefined : victim !== undefined)
+    throw callError('fault-victim', { fault: id, known: fault.hasVictim ? victimNames.join(', ') : undefined })
+  return { fault, victim: found }
+}
+
+/** Finds the controller that has a role now. */
+export const findVictim = (name: VictimName, state: ClusterState): NodeName | undefined =>
+  name === 'holder' ? listHolders(state)[0] : name === 'writer' ? state.writers[0] : name
+
+/** @throws environment error `fault-no-role` */
+export const requireVictim = (name: VictimName, state: ClusterState): NodeName => {
+  const victim = findVictim(name, state)
+  if (victim === undefined) throw environmentError('fault-no-role', { isWriter: name === 'writer' })
+  return victim
+}
+
+/** Faults are a help, so an exam and a challenge have none. @throws call error `fault-refused` */
+export const requireFreeHelp = (study: Study): void => {
+  if (study.workspace.rules.help !== 'free') throw callError('fault-refused', {})
+}

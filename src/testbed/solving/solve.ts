@@ -1,0 +1,88 @@
+import type { Job } from '../../base/job.ts'
+import { nodeNames } from '../../base/topology.ts'
+import type { CourseLab } from '../../course/course.ts'
+import { listSolutionScripts } from '../../course/scripts.ts'
+import type { Values } from '../../course/variables.ts'
+import { appendJournal } from '../../progress/journal/journal.ts'
+import type { Testbed } from '../../progress/store/testbed.ts'
+import { noteSolution } from '../explaining/command-log.ts'
+import { ensureRebuilt } from '../snapshots/rebuild.ts'
+import { providePackages } from './packages.ts'
+import { makeDefects } from './plant.ts'
+import { runScript, runText } from './run-script.ts'
+
+/** This callback shows progress before a task of a lab is solved. */
+export type OnSolve = (lab: CourseLab, task: string) => void
+
+/** This callback runs before each task, which waits for it. With the result `false`, the task is left out. */
+export type OnTask = (task: string) => unknown
+
+/** Applies the reference solution of a lab, or a route. @returns the tasks done */
+export const applySolution = async (
+  open: Testbed,
+  lab: CourseLab,
+  values: Values,
+  job: Job,
+  options: { readonly route?: string; readonly onTask?: OnTask } = {}
+): Promise<readonly string[]> => {
+  const scripts = await listSolutionScripts(lab, options.route)
+  await providePackages(open, lab, job)
+  await makeDefects(open, lab, values, job)
+  const done: string[] = []
+  for (const { task, file } of scripts) {
+    if ((await options.onTask?.(task)) === false) continue
+    const node = lab.tasks.find(({ id }) => id === task)?.rebuilds
+    if (node !== undefined) await ensureRebuilt(open, node, job)
+    await runScript(open, file, nodeNames, values, job.signal)
+    await noteSolution(open, { lab: lab.id, task })
+    done.push(task)
+  }
+  return done
+}
+
+/** The learner has done these tasks of a lab. */
+export interface OwnWork {
+  readonly tasks: readonly string[]
+  /** These tasks are missing here, but the learner has earned their points in another state. */
+  readonly earned?: readonly string[]
+  /** Tells whether one of `tasks` is known to be still done. The script of an earlier task may have overwritten it. */
+  readonly isIntact: (task: string) => Promise<boolean>
+}
+
+/**
+ * Solves for a learner. Each task enters the journal before its script begins, so a task that stops half way earns
+ * nothing. The learner's own tasks are left alone, or put back without a loss of credit, as the gradebook shows.
+ */
+export const solveForLearner = async (
+  open: Testbed,
+  lab: CourseLab,
+  values: Values,
+  job: Job,
+  {
+    only,
+    own,
+    onTask
+  }: { readonly only?: readonly string[] | undefined; readonly own?: OwnWork; readonly onTask: (task: string) => void }
+): Promise<readonly string[]> => {
+  // The learner may have done a task, or an earlier lab, without these tools.
+  if (own !== undefined && lab.tools !== undefined) {
+    await providePackages(open, lab, job)
+    job.report({ step: 'install-packages' })
+    const install = `apt-get update -qq && apt-get install -y -qq ${lab.tools.join(' ')}`
+    await runText(open, 'apt-get install', install, nodeNames, values, job.signal)
+  }
+  let hasChanged = false
+  return applySolution(open, lab, values, job, {
+    onTask: async (id) => {
+      if (only?.includes(id) === false) return false
+      const isOwn = own?.tasks.includes(id)
+      if (isOwn && (!hasChanged || (await own?.isIntact(id)))) return false
+      const isFree = isOwn || own?.earned?.includes(id)
+      const event = isFree ? 'rebuilt' : 'solved'
+      await appendJournal(open.home, { event, lab: lab.id, task: id, controllers: open.manifest.id })
+      hasChanged = true
+      onTask(id)
+      return true
+    }
+  })
+}
