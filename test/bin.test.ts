@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import * as esbuild from 'esbuild'
 import { describe, expect, it } from 'vitest'
 import { findNodePackage } from '../src/launch/node-version.js'
-import { folderWith } from './dev/folder.ts'
+import { folderWith } from './support/folder.ts'
 
 /** An npm that brings this Node, or fails. */
 const npm = `#!/bin/sh

@@ -3,7 +3,7 @@ import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
-import { LongFilesFirst } from './dev/sequencer.ts'
+import { LongFilesFirst } from './support/sequencer.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -17,7 +17,7 @@ const isolated = globSync(all, { cwd: root }).filter((file) =>
   /vi\.(?:mock|doMock|resetModules|stubGlobal)\(|memoryUsage|in-memory\.ts/.test(readFileSync(join(root, file), 'utf8'))
 )
 
-const browser = 'test/{grade/report,site}/browser.test.ts'
+const browser = 'test/{grading/report,authoring/site}/browser.test.ts'
 
 const endToEnd = 'test/e2e/**/*.test.ts'
 
@@ -26,27 +26,20 @@ const smoke = 'test/smoke/*.test.ts'
 
 /** These start the program, or open its whole UI, many times. Together they take as long as all other unit tests. */
 const wholeProgram = [
-  'test/cli/{box,calls,drill,exam,own-commands,predictions,regrade,verify}.test.ts',
-  'test/tui/{classroom,drills,experiments,faults,looks,screens,setup,sizes,snapshots,terminal,today}.test.ts',
-  'test/challenge/{commands,ui}.test.ts',
+  'test/cli/{box,calls,challenge,drill,exam,own-commands,predictions,regrade,verify}.test.ts',
+  'test/tui/{challenge,classroom,drills,experiments,faults,looks,screens,setup,sizes,snapshots,terminal,today}.test.ts',
   'test/class/commands.test.ts',
   'test/course/extends.test.ts',
-  'test/dev/package.test.ts',
+  'test/launch/package.test.ts',
   'test/docs/samples.test.ts',
-  'test/grade/pool.test.ts',
-  'test/lab/host-services/host-services.test.ts',
+  'test/grading/pool.test.ts',
+  'test/testbed/host-services/host-services.test.ts',
   'test/launch/run.test.ts',
-  'test/vm/launcher.test.ts'
+  'test/cli/vm/launcher.test.ts'
 ]
 
 /** These take long, and have configurations of their own. */
-const onRequest = [
-  'test/accidents/**',
-  'test/vagrant/**',
-  'test/class/{cluster,crash}/**',
-  'test/hosts/**',
-  'test/engines/**'
-]
+const onRequest = 'test/on-request/**'
 
 /** Its keys follow a clock that is speeded up, so it would miss screens on a busy machine: it runs alone. */
 const alone = 'test/tui/soak.test.ts'
@@ -65,8 +58,8 @@ const withoutControllers = {
     SHLVL: '2',
     QUORATE_COURSE_CACHE: join(tmpdir(), `quorate-courses-${process.pid}`)
   },
-  globalSetup: ['test/dev/course-cache.setup.ts'],
-  setupFiles: ['test/dev/low-priority.setup.ts', 'test/dev/seed.setup.ts', 'test/dev/environment.setup.ts'],
+  globalSetup: ['test/support/course-cache.setup.ts'],
+  setupFiles: ['test/support/low-priority.setup.ts', 'test/support/seed.setup.ts', 'test/support/environment.setup.ts'],
   unstubEnvs: true,
   // A machine that is busy with something else is no reason to fail.
   testTimeout: 120_000,
@@ -83,8 +76,8 @@ const sharingModules = {
 }
 
 const onControllers = {
-  globalSetup: ['test/dev/engine.setup.ts'],
-  runner: 'test/dev/engine.runner.ts',
+  globalSetup: ['test/support/engine.setup.ts'],
+  runner: 'test/support/engine.runner.ts',
   testTimeout: endToEndLimit,
   hookTimeout: endToEndLimit
 }
@@ -108,14 +101,14 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: [all],
-          exclude: [endToEnd, smoke, ...onRequest, alone, browser, ...isolated, ...wholeProgram],
+          exclude: [endToEnd, smoke, onRequest, alone, browser, ...isolated, ...wholeProgram],
           ...sharingModules
         }
       },
       { extends: true, test: { name: 'program', include: wholeProgram, ...sharingModules } },
       {
         extends: true,
-        test: { name: 'isolated', include: isolated, exclude: [endToEnd, ...onRequest, alone], ...withoutControllers }
+        test: { name: 'isolated', include: isolated, exclude: [endToEnd, onRequest, alone], ...withoutControllers }
       },
       { extends: true, test: { name: 'browser', include: [browser], ...withoutControllers } },
       // Beside the unit tests: on a new machine, it waits minutes for the image.

@@ -126,7 +126,7 @@ const testTask = (projects) => ({
   argv: [
     ...vitest,
     '--reporter=minimal',
-    '--reporter=./test/dev/progress.reporter.ts',
+    '--reporter=./test/support/progress.reporter.ts',
     '--reporter=json',
     `--outputFile.json=${testReport}`
   ],
@@ -140,7 +140,7 @@ const testTask = (projects) => ({
       ...(needsBrowser ? ['--browser'] : [])
     ]
     const answer = isPrepared
-      ? await run(node, ['test/dev/prepare.ts', ...options], { cwd: root, env: environment })
+      ? await run(node, ['test/support/prepare.ts', ...options], { cwd: root, env: environment })
       : 1
     if (answer >= 128) throw new SetupFailed(answer)
     return { extra, env: { ...environment, QUORATE_TEST_MAY_INSTALL: String(mayInstall || answer === 0) } }
@@ -169,16 +169,16 @@ const tasks = {
   start: { needs: [packagesStep, buildStep], argv: ['dist/bin.js', 'start'], conclude: restoreTerminal },
   test: testTask(['unit', 'smoke']),
   'test:full': testTask(['unit', 'program', 'browser', 'smoke', 'alone', 'e2e']),
-  'test:class': onRequest('test/class.config.ts'),
-  'test:accidents': onRequest('test/accidents.config.ts'),
-  'test:vagrant': onRequest('test/vagrant.config.ts'),
-  'test:hosts': onRequest('test/hosts.config.ts', '--exclude=test/engines/**', '--bail=1'),
-  'test:engines': onRequest('test/hosts.config.ts', '--exclude=test/hosts/**'),
+  'test:class': onRequest('test/on-request/class.config.ts'),
+  'test:accidents': onRequest('test/on-request/accidents.config.ts'),
+  'test:vagrant': onRequest('test/on-request/vagrant.config.ts'),
+  'test:hosts': onRequest('test/on-request/hosts.config.ts', '--exclude=test/on-request/engines/**', '--bail=1'),
+  'test:engines': onRequest('test/on-request/hosts.config.ts', '--exclude=test/on-request/hosts/**'),
   prepare: { needs: [anyPackagesStep, buildStep] },
   build: { needs: [packagesStep], argv: ['src/launch/build.js'] },
   lint: { needs: [packagesStep], argv: ['test/tools/lint.ts'] },
   format: { needs: [packagesStep], argv: [biome, 'check', '--write', '--linter-enabled=false'] },
-  bench: { needs: [packagesStep, buildStep], argv: ['test/bench/bench.ts'] },
+  bench: { needs: [packagesStep, buildStep], argv: ['test/tools/bench/bench.ts'] },
   prove: { needs: [packagesStep, buildStep], argv: ['test/tools/prove/prove.ts'] },
   mistakes: { needs: [packagesStep, buildStep], argv: ['test/tools/mistakes/mistakes.ts'] },
   captures: { needs: [packagesStep, buildStep], argv: ['test/tools/captures.ts'] }

@@ -11,8 +11,8 @@ import { appendJournal, parseJournal, readJournal } from '../../src/progress/jou
 import { locateHome } from '../../src/progress/store/home.ts'
 import { createManifest, readManifest, writeManifest } from '../../src/progress/store/manifest.ts'
 import { readRecordings, writeRecording } from '../../src/testbed/drills/recordings.ts'
-import { folderWith } from '../dev/folder.ts'
-import { course, recorded } from '../drill/recorded.ts'
+import { course, recorded } from '../checks/drills/recorded.ts'
+import { folderWith } from '../support/folder.ts'
 
 const recording = recorded('no-primary.newest-first')
 const newLab = createManifest('lxd', '10.77')

@@ -8,7 +8,7 @@ import { formatCronLine, formatUnits, replaceCronLine } from '../../src/class/ba
 import { copyExamGrades, findLearnerFiles } from '../../src/class/exam/grades.ts'
 import type { ClassMember } from '../../src/class/store.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 describe("the line of a class in the instructor's crontab", () => {
   const name = 'quorate-class-0a0a0a0a'

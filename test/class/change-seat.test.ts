@@ -12,7 +12,7 @@ import { appendJournal } from '../../src/progress/journal/journal.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { writeLearner } from '../../src/progress/store/learner.ts'
 import { inMinutes } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 vi.mock('../../src/class/acts.ts')
 

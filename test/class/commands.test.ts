@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { type ClassRegister, requireNamedLearners } from '../../src/class/store.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 const run = async (args: readonly string[], files: Readonly<Record<string, string>> = {}, more = {}) => {
   const folder = folderWith(files)

@@ -5,7 +5,7 @@ import { compareCourses, findKeptCourse, keepCourse } from '../../src/class/cour
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { examOf } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 describe('the course of a class', () => {
   it('is a copy that outlasts its folder, and is replaced as a whole', async () => {

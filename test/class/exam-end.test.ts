@@ -5,7 +5,7 @@ import { reportExamDoubts } from '../../src/grading/scoring/exams.ts'
 import { findAttempts, listNewExamLines } from '../../src/progress/journal/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/progress/journal/journal-line.ts'
 import { listReductions } from '../../src/progress/score/reductions.ts'
-import { courseOf } from '../grade/lab.ts'
+import { courseOf } from '../grading/lab.ts'
 
 const timeAt = (minute: number) => Date.UTC(2027, 2, 1, 9, minute)
 const dateAt = (minute: number) => new Date(timeAt(minute)).toISOString()

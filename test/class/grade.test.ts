@@ -20,7 +20,7 @@ import type { CliContext } from '../../src/cli/context.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 vi.mock('../../src/class/servers/disk.ts', () => ({ fetchDisk: async () => ({}) }))
 vi.mock('../../src/class/exam/save.ts')

@@ -15,8 +15,8 @@ import { createHost } from '../../src/engines/host.ts'
 import { chooseDaemonKind } from '../../src/engines/lxd/daemon.ts'
 import { findLimits, raiseLimits } from '../../src/engines/lxd/kernel-limits.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { sharedImages } from '../dev/debian.ts'
-import { begin, type Ran } from '../dev/program.ts'
+import { sharedImages } from '../support/debian.ts'
+import { begin, type Ran } from '../support/program.ts'
 
 const kind = await chooseDaemonKind(createHost(runProgram))
 

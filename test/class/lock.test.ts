@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { withClassLock } from '../../src/class/store.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 it('the end of an exam waits for a command that changes the class, while other commands are refused', async () => {
   const home = locateHome({ QUORATE_HOME: folderWith({}) })

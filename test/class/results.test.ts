@@ -27,9 +27,9 @@ import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { acquireLock } from '../../src/progress/store/lock.ts'
 import { inMinutes } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
-import { partOf } from '../grade/lab.ts'
-import { writeSmallCourse } from './crash/crash.ts'
+import { partOf } from '../grading/lab.ts'
+import { writeSmallCourse } from '../on-request/class/crash/crash.ts'
+import { folderWith } from '../support/folder.ts'
 
 const { signal } = new AbortController()
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type Visit, visitLearner } from '../../src/class/visit.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const visitFrom = (folder: string) => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })

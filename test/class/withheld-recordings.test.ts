@@ -5,7 +5,7 @@ import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { withExam } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 it('the desks of an exam get no recordings, which hold the files of the solutions', async () => {
   const course = withExam(await loadCourse('labs'), { labs: ['ovn'], taught: false })

@@ -7,7 +7,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, linkLabs, openExam } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const forDesks = async (grading: string, copy = copyFirstLabs) => {
   const course = await loadCourse(courseWith(grading, copy))

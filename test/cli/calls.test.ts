@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { expandTyped } from '../../src/cli/completion/quoting.ts'
 import { createManifest } from '../../src/progress/store/manifest.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
-import { program, quorate } from '../dev/program.ts'
+import { program, quorate } from '../support/program.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-calls-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -11,7 +11,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
-import { deviates, differs, logs } from '../failure/plain.ts'
+import { deviates, differs, logs } from '../checks/wording/plain.ts'
 
 const course = await loadCourse('labs')
 const columns = 80

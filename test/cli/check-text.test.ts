@@ -4,8 +4,8 @@ import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { splitCells } from '../../src/render/terminal/cells.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
-import { absent, given, solved, unknown } from '../check/facts.ts'
-import { chinese, course, english, reportOn } from '../check/report-on.ts'
+import { absent, given, solved, unknown } from '../checks/judge/facts.ts'
+import { chinese, course, english, reportOn } from '../checks/judge/report-on.ts'
 
 describe('a report for a terminal', () => {
   const plain = (facts: ClusterFacts, language = english, columns = 80) =>

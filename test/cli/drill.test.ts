@@ -1,8 +1,8 @@
 // The commands of drills that need no controllers.
 
 import { describe, expect, it } from 'vitest'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 import { programFile } from '../tools/program.ts'
 import { openTerminal } from '../tools/terminal.ts'
 

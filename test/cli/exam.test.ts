@@ -5,8 +5,8 @@ import { locateHome } from '../../src/progress/store/home.ts'
 import { ensureLearner } from '../../src/progress/store/learner.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 const learnerOf = (grading: string, environment = {}) => {
   const [course, folder] = [courseWith(grading, copyFirstLabs), folderWith({})]

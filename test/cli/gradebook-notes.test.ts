@@ -2,9 +2,9 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { packSubmission } from '../../src/grading/submission/seal.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
-import { honest, journalOf, newKey } from '../grade/handed-in.ts'
+import { honest, journalOf, newKey } from '../grading/handed-in.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 const released = 'test/fixtures/released'
 

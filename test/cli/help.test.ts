@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { appendJournal } from '../../src/progress/journal/journal.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 describe('the help', () => {
   it.each([

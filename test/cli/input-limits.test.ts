@@ -8,8 +8,8 @@ import { getMaxBytes, readNamedFile, sizeLimits } from '../../src/base/files/in-
 import { withInputs } from '../../src/grading/gradebook/inputs.ts'
 import { readTables } from '../../src/grading/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { folderWith } from '../dev/folder.ts'
-import { writeZip } from '../grade/zip.ts'
+import { writeZip } from '../grading/zip.ts'
+import { folderWith } from '../support/folder.ts'
 
 const makePipe = (name = 'pipe'): string => {
   const pipe = join(folderWith({}), name)

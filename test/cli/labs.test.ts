@@ -1,8 +1,8 @@
 import { appendFileSync, cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 it("a lab's deadline stands beside it, in the learner's time zone", async () => {
   const course = folderWith({})

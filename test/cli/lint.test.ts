@@ -6,7 +6,7 @@ import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 /** The output of `quorate lint`, with its exit code. */
 const lint = async (

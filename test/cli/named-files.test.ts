@@ -7,7 +7,7 @@ import { commands } from '../../src/cli/commands.ts'
 import type { CommandDefinition, NamedFile } from '../../src/cli/definition.ts'
 import { requireSeparateOutputs } from '../../src/cli/named-files.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 /** The course lies among an instructor's other files. The result is the code of the refusal. */
 const judge = (uses: Partial<Record<NamedFile['use'], readonly string[]>>): Promise<string | undefined> => {

@@ -8,8 +8,8 @@ import { planCommand } from '../../src/base/own-process/user-command.ts'
 import { rootFolder } from '../../src/base/root.ts'
 import { version } from '../../src/base/version.ts'
 import { setCommandsInCourse, setInvocation, withOwnCommands, withPlainCommands } from '../../src/i18n/invocation.ts'
-import { folderWith } from '../dev/folder.ts'
-import { environment, pathWithoutQuorate, program, quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { environment, pathWithoutQuorate, program, quorate } from '../support/program.ts'
 import { openTerminal } from '../tools/terminal.ts'
 
 const newUser = () => {

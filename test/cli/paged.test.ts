@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { printPaged } from '../../src/cli/output/paged.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 it('a text goes to the pager of the user, and is printed where there is none', async () => {
   const file = join(folderWith({}), 'paged')

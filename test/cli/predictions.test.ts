@@ -5,8 +5,8 @@ import { appendJournal, readJournal } from '../../src/progress/journal/journal.t
 import { locateHome } from '../../src/progress/store/home.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, openExam } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 const question = 'controller3 swaps the first two'
 const outcome = 'found 990'

@@ -7,8 +7,8 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { writeSubmissionFile } from '../../src/grading/hand-in/submission-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 beforeAll(() => {
   const ownUmask = process.umask(0o022)

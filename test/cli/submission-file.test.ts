@@ -8,7 +8,7 @@ import { type OpenedSubmission, packSubmission, unpackSubmission } from '../../s
 import { makeSubmissionFileName } from '../../src/grading/submission/student.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 it('a submission keeps every earlier file of its name, and warns where that has more points and the newest counts', async () => {
   const folder = folderWith({ 'work.quorate': 'notes' })

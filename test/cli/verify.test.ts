@@ -1,10 +1,10 @@
 import { cpSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { editFile } from '../authoring/proofs/copy.ts'
 import { linkLabs } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
-import { begin, quorate } from '../dev/program.ts'
-import { editFile } from '../prove/copy.ts'
+import { folderWith } from '../support/folder.ts'
+import { begin, quorate } from '../support/program.ts'
 
 /** A home without a lab, on a machine without an engine. */
 const verify = (...args: readonly string[]) => {

@@ -8,7 +8,7 @@ import { copyCourse } from '../../src/course/load/copy.ts'
 import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { parseYaml } from '../../src/course/load/yaml.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const makeCourse = (): string => {
   const folder = folderWith({ 'diagnoses/own.yaml': '[]' })

@@ -8,8 +8,8 @@ import { readInLanguage } from '../../src/course/lesson/lesson.ts'
 import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { readSources } from '../../src/course/load/sources.ts'
 import { parseYaml, readYaml } from '../../src/course/load/yaml.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 const title = '高可用集群，春季学期'
 const courseText = `extends: built-in\nid: spring\ntitle: ${title}\nlabs: [concepts]\n`

@@ -8,7 +8,7 @@ import { readPages } from '../../src/course/lesson/lesson-steps.ts'
 import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
 import { renderDocument } from '../../src/render/markdown/render.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
-import { original } from '../prove/copy.ts'
+import { original } from '../authoring/proofs/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))
 

@@ -24,8 +24,8 @@ import { locateHome } from '../../src/progress/store/home.ts'
 import { buildStudy } from '../../src/progress/study/build-study.ts'
 import { listOwnParts } from '../../src/progress/study/own-parts.ts'
 import { readStudySources } from '../../src/progress/study/study.ts'
-import { folderWith } from '../dev/folder.ts'
-import { term } from '../workspace/homes.ts'
+import { folderWith } from '../support/folder.ts'
+import { term } from '../testbed/workspace/homes.ts'
 import { withKeys } from './with-grading.ts'
 
 // One real term: a lab, a build, a repair and an exam, all done on 5 January 2027 from 14:25 to 14:45 UTC.

@@ -6,7 +6,7 @@ import { listFactChecks } from '../../src/course/course.ts'
 import { readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const draft = 'test/fixtures/courses/nginx'
 

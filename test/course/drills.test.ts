@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { getDrillFiles, listOfferedCauses } from '../../src/course/drills/drills.ts'
 import { readDrills } from '../../src/course/drills/read.ts'
 import { locales } from '../../src/i18n/messages.ts'
-import { course, drills } from '../drill/recorded.ts'
+import { course, drills } from '../checks/drills/recorded.ts'
 
 /** Reads the shipped drills after a change in one file. */
 const readWith = async (file: string, from: string, to: string) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const warningsFor = async (line: string) => {
   const folder = folderWith({})

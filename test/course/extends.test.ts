@@ -6,8 +6,8 @@ import { loadDrills } from '../../src/course/drills/read.ts'
 import { copyCourse } from '../../src/course/load/copy.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { getLabRecordingsFolder, listRecordingNames } from '../../src/course/recordings.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 
 const extending = (rest: string) =>
   folderWith({

@@ -6,7 +6,7 @@ import { isExperiment } from '../../src/course/course.ts'
 import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const steps = (says: string, more = {}) => [{ says, run: 'true', ...more }]
 const promiseOf = (id: string) => ({

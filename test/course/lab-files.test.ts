@@ -6,7 +6,7 @@ import { lintCourse } from '../../src/checks/judge/lint.ts'
 import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const script = 'nginx -t\necho {{vip}}\n'
 const lab = { id: 'web', title: 'Web', summary: 'Web', minutes: 5, points: 3, tasks: [{ id: 'serve', title: 'Serve' }] }

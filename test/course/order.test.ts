@@ -12,7 +12,7 @@ import { findNextLab } from '../../src/progress/study/next-lab.ts'
 import { findLabToResume } from '../../src/progress/study/resume.ts'
 import { openStudy, requireCourseLab } from '../../src/progress/study/study.ts'
 import { findWayToStart } from '../../src/testbed/rollback/way-to-start.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const openNewStudy = async () => {
   const home = locateHome({ QUORATE_HOME: folderWith({}) })

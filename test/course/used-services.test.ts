@@ -3,7 +3,7 @@ import { stringify } from 'yaml'
 import { type CourseLab, isExperiment } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { listCheckServices, listStepServices } from '../../src/course/used-services.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 import { inExam } from './with-grading.ts'
 
 const builtIn = await loadCourse('labs')

@@ -7,7 +7,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { findDoneTasks } from '../../src/progress/score/earned.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const courseWith = (grading: string, files = {}, title = 'HA'): string =>
   folderWith({

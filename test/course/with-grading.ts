@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import type { Course } from '../../src/course/course.ts'
 import { narrowCourseToExam, planParts } from '../../src/course/grading/exam.ts'
 import type { Exam } from '../../src/course/schema/course.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const copyAll = (folder: string): void =>
   cpSync('labs', folder, { recursive: true, filter: (path) => !path.endsWith('recordings') })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 import { read } from './pages.ts'
 
 /** The files of the example. The first line of a block names its file, except for the lesson. */

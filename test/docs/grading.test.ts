@@ -8,7 +8,7 @@ import { type FindingCode, findingRules, getFindingRule } from '../../src/gradin
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { applyReductions, listReductions } from '../../src/progress/score/reductions.ts'
-import { courseOf } from '../grade/lab.ts'
+import { courseOf } from '../grading/lab.ts'
 import { read } from './pages.ts'
 
 const english = {

@@ -1,8 +1,8 @@
 // A sample of output is a `console` block with its command, or a block after a comment with the command. `…` stands for left-out lines.
 
 import { expect, it } from 'vitest'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 import { isChinese, pages, read } from './pages.ts'
 
 const sample = /^(?:```console\n\$ (?:quorate|npm start --) (.*)|<!-- quorate (.*) -->\n```text)\n([^`]*)```/gm

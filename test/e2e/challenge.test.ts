@@ -10,7 +10,7 @@ import { locateHome } from '../../src/progress/store/home.ts'
 import { openStudy, requireCourseLab } from '../../src/progress/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith } from '../course/with-grading.ts'
-import { begin, environment, json, on, quorate, upUntouched } from '../dev/program.ts'
+import { begin, environment, json, on, quorate, upUntouched } from '../support/program.ts'
 
 /** The reference solution repairs each mistake of this course, so the tests do not depend on the draw. */
 const repairCall = async () => {

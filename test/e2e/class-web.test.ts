@@ -12,7 +12,7 @@ import {
   newToken
 } from '../class/instructor.ts'
 import { clientOf, findFreePort } from '../class/web/client.ts'
-import { browserProgram } from '../grade/report/browser.ts'
+import { browserProgram } from '../grading/report/browser.ts'
 
 let instructor: Instructor
 let desk: Desk

@@ -10,8 +10,6 @@ import { nameClassProject } from '../../src/class/names.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { rewriteYaml } from '../../src/course/load/copy.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { crashAt, crashOf, draw } from '../class/crash/crash.ts'
-import { inventoryOf } from '../class/crash/in-class.ts'
 import {
   allowSeats,
   type Desk,
@@ -23,8 +21,10 @@ import {
   newToken
 } from '../class/instructor.ts'
 import { inMinutes } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
-import { environment, program, quorate } from '../dev/program.ts'
+import { crashAt, crashOf, draw } from '../on-request/class/crash/crash.ts'
+import { inventoryOf } from '../on-request/class/crash/in-class.ts'
+import { folderWith } from '../support/folder.ts'
+import { environment, program, quorate } from '../support/program.ts'
 
 let instructor: Instructor
 let desk: Desk

@@ -11,8 +11,8 @@ import { commandsSchema } from '../../src/course/schema/course.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Grade } from '../../src/progress/score/grade.ts'
 import { listNodes, type Picture } from '../../src/render/picture/state.ts'
-import { folderWith } from '../dev/folder.ts'
-import { json, on, quorate, upUntouched, withControllers } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { json, on, quorate, upUntouched, withControllers } from '../support/program.ts'
 
 const course = await loadCourse('labs')
 

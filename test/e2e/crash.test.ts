@@ -2,10 +2,10 @@
 
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { draw, writeSmallCourse } from '../class/crash/crash.ts'
-import { callsOf, learnerWith } from '../class/crash/own-machine.ts'
-import { folderWith } from '../dev/folder.ts'
-import { testHome, upUntouched } from '../dev/program.ts'
+import { draw, writeSmallCourse } from '../on-request/class/crash/crash.ts'
+import { callsOf, learnerWith } from '../on-request/class/crash/own-machine.ts'
+import { folderWith } from '../support/folder.ts'
+import { testHome, upUntouched } from '../support/program.ts'
 
 it('homework and exam outlive a crash of submit, exam and exam end', async () => {
   await upUntouched()

@@ -10,7 +10,7 @@ import { readJournal } from '../../src/progress/journal/journal.ts'
 import { getSparePath } from '../../src/progress/store/files.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { findHolder } from '../../src/progress/store/lock.ts'
-import { begin, environment, json, on, program, quorate, upUntouched } from '../dev/program.ts'
+import { begin, environment, json, on, program, quorate, upUntouched } from '../support/program.ts'
 import { openTerminal } from '../tools/terminal.ts'
 
 const course = join(tmpdir(), `quorate-drills-${randomUUID()}`)

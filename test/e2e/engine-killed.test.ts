@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { LxdClient } from '../../src/engines/lxd/client.ts'
-import { begin, json, quorate, upUntouched } from '../dev/program.ts'
+import { begin, json, quorate, upUntouched } from '../support/program.ts'
 
 /** Where an init system runs, it looks after the daemon itself, and may not like it to be killed. */
 const startedByHand = readFileSync('/proc/1/comm', 'utf8').trim() !== 'systemd'

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { courseWith, openExam } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate, upUntouched } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate, upUntouched } from '../support/program.ts'
 
 beforeAll(upUntouched)
 

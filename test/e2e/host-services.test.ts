@@ -9,7 +9,7 @@ import { locateHome } from '../../src/progress/store/home.ts'
 import { readLearner } from '../../src/progress/store/learner.ts'
 import { findHolder } from '../../src/progress/store/lock.ts'
 import { getServicePaths } from '../../src/testbed/host-services/paths.ts'
-import { begin, json, quorate, testHome, testPrefix, withControllers } from '../dev/program.ts'
+import { begin, json, quorate, testHome, testPrefix, withControllers } from '../support/program.ts'
 
 const home = locateHome({ QUORATE_HOME: testHome })
 const topology = buildTopology(testPrefix)

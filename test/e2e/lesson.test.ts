@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { quorate, testHome, upUntouched } from '../dev/program.ts'
+import { quorate, testHome, upUntouched } from '../support/program.ts'
 
 // It only makes sure of the engine and the image. The lessons get controllers of their own.
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import pty from '@lydell/node-pty'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { begin, environment, json, program, quorate, testPrefix } from '../dev/program.ts'
+import { begin, environment, json, program, quorate, testPrefix } from '../support/program.ts'
 
 describe('three controllers from one command', () => {
   beforeAll(async () => {

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import type { CheckReport, CheckResult } from '../../src/checks/judge/outcome.ts'
-import { folderWith } from '../dev/folder.ts'
-import { begin, json, on, quorate, testPrefix } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { begin, json, on, quorate, testPrefix } from '../support/program.ts'
 
 const check = async (expected: number): Promise<Map<string, CheckResult>> => {
   const report = (await json(['check', 'memcached'], expected)) as unknown as CheckReport

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { begin, json, on, quorate, testPrefix, upUntouched } from '../dev/program.ts'
+import { begin, json, on, quorate, testPrefix, upUntouched } from '../support/program.ts'
 
 const course = mkdtempSync(join(tmpdir(), 'quorate-packages-'))
 

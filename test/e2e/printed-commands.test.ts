@@ -3,7 +3,7 @@
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { rootFolder } from '../../src/base/root.ts'
 import { findCodeBlocks } from '../../src/course/lesson/lesson.ts'
-import { environment, pathWithoutQuorate, program, quorate, upUntouched } from '../dev/program.ts'
+import { environment, pathWithoutQuorate, program, quorate, upUntouched } from '../support/program.ts'
 import { openTerminal } from '../tools/terminal.ts'
 
 const timeout = 180_000

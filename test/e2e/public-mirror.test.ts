@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { type RunProgram, runProgram } from '../../src/base/programs/run.ts'
 import { fetchMirror } from '../../src/engines/image/mirror.ts'
 import { fetchPackages } from '../../src/engines/packages/fetch.ts'
-import { ownArchitecture, silentJob } from '../dev/debian.ts'
-import { folderWith } from '../dev/folder.ts'
+import { ownArchitecture, silentJob } from '../support/debian.ts'
+import { folderWith } from '../support/folder.ts'
 
 const ubuntu = `Ubuntu\tnoble\thttp://mirror.example/ubuntu/\tnoble\tmain\t${ownArchitecture.debian}\n`
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
 import { listTroubledUnits, unitStatusScript } from '../../src/engines/unit-trouble.ts'
-import { quorate, upUntouched } from '../dev/program.ts'
+import { quorate, upUntouched } from '../support/program.ts'
 
 const bash = async (script: string): Promise<string> =>
   (await quorate(['exec', 'controller1', '--', 'bash', '-c', script, 'bash', '60'])).stdout.trim()

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { CheckReport } from '../../src/checks/judge/outcome.ts'
-import { folderWith } from '../dev/folder.ts'
-import { environment, json, program, quorate, upUntouched } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { environment, json, program, quorate, upUntouched } from '../support/program.ts'
 import { openTerminal } from '../tools/terminal.ts'
 
 const listRefused = async (): Promise<readonly string[]> => {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { getPassedSetupsFile } from '../../src/progress/store/passed-setups.ts'
-import { begin, json, on, quorate, testHome, testPrefix, upUntouched, withControllers } from '../dev/program.ts'
+import { begin, json, on, quorate, testHome, testPrefix, upUntouched, withControllers } from '../support/program.ts'
 
 interface Snapshots {
   readonly snapshots: readonly { readonly name: string; readonly createdAt: string }[]

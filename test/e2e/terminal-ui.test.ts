@@ -5,7 +5,7 @@ import { type NodeName, nodeNames } from '../../src/base/topology.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { openStudy } from '../../src/progress/study/study.ts'
-import { environment, program, quorate, testPrefix, upUntouched } from '../dev/program.ts'
+import { environment, program, quorate, testPrefix, upUntouched } from '../support/program.ts'
 import { openTerminal, type Terminal } from '../tools/terminal.ts'
 
 const leaveShell = '\u001d'

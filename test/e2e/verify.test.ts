@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { LabProof } from '../../src/authoring/proofs/proofs.ts'
-import { folderWith } from '../dev/folder.ts'
-import { json, quorate, testHome, upUntouched } from '../dev/program.ts'
-import { editFile } from '../prove/copy.ts'
+import { editFile } from '../authoring/proofs/copy.ts'
+import { folderWith } from '../support/folder.ts'
+import { json, quorate, testHome, upUntouched } from '../support/program.ts'
 
 beforeAll(upUntouched)
 

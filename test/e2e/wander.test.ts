@@ -6,10 +6,10 @@ import { openEngine } from '../../src/engines/open.ts'
 import { getSparePath } from '../../src/progress/store/files.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { stopHostServices } from '../../src/testbed/host-services/host-services.ts'
-import { folderWith } from '../dev/folder.ts'
-import { begin, environment, program, quorate, testPrefix, withControllers } from '../dev/program.ts'
-import { wander } from '../wander/model.ts'
-import { courseFolder, type System } from '../wander/system.ts'
+import { folderWith } from '../support/folder.ts'
+import { begin, environment, program, quorate, testPrefix, withControllers } from '../support/program.ts'
+import { wander } from '../testbed/wander/model.ts'
+import { courseFolder, type System } from '../testbed/wander/system.ts'
 
 const home = locateHome(environment)
 

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { folderWith } from '../dev/folder.ts'
-import { on, quorate, upUntouched } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { on, quorate, upUntouched } from '../support/program.ts'
 
 /** The journal of the tests' home remembers the labs of earlier runs. */
 const [main, side] = [`main-${Date.now()}`, `side-${Date.now()}`]

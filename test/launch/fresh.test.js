@@ -2,7 +2,7 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { digestProduct, isFresh } from '../../src/launch/fresh.js'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const product = { stampFile: 'made/stamp', madeFrom: ['src', 'lock.json'], madeFor: 'here' }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { collectNotices } from '../../src/launch/licences.js'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 /** @param {number} bytesInOutput */
 const input = (bytesInOutput) => ({ bytesInOutput })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { chooseMessages } from '../../src/launch/messages.js'
 import { SetupFailed, toSetupError } from '../../src/launch/setup-errors.js'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const messages = chooseMessages({ LANG: 'C.UTF-8' })
 

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { chooseMessages } from '../../src/launch/messages.js'
 import { replaceFolder } from '../../src/launch/replace-folder.js'
 import { toSetupError } from '../../src/launch/setup-errors.js'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 
 const scanner = vi.hoisted(() => ({ refusalsLeft: 0 }))
 vi.mock('node:fs', async (original) => {

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import type { CheckReport } from '../../src/checks/judge/outcome.ts'
 import { getSparePath } from '../../src/progress/store/files.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
-import { folderWith } from '../dev/folder.ts'
-import { environment, json, on, program, quorate, testPrefix } from '../dev/program.ts'
+import { folderWith } from '../support/folder.ts'
+import { environment, json, on, program, quorate, testPrefix } from '../support/program.ts'
 import { openTerminal } from '../tools/terminal.ts'
 
 const checks = async (exitCode: number) =>

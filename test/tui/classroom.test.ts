@@ -9,7 +9,7 @@ import { type Home, locateHome } from '../../src/progress/store/home.ts'
 import { ensureLearner } from '../../src/progress/store/learner.ts'
 import { followExam } from '../../src/testbed/exam/exam-notices.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 import { key, Screen, Window, type WindowOptions } from './window.ts'
 
 const patiently = { timeout: 20_000 }

@@ -6,7 +6,7 @@ import type { Home } from '../../src/progress/store/home.ts'
 import { acquireLock } from '../../src/progress/store/lock.ts'
 import { appendLog } from '../../src/testbed/drills/log-file.ts'
 import { findRecording, isOfDrill, writeRecording } from '../../src/testbed/drills/recordings.ts'
-import { recorded, requests } from '../drill/recorded.ts'
+import { recorded, requests } from '../checks/drills/recorded.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 /** The files of a running drill. This process stands for its recorder. */

@@ -3,7 +3,7 @@ import { isExperiment, listFactChecks } from '../../src/course/course.ts'
 import { appendJournal } from '../../src/progress/journal/journal.ts'
 import type { Home } from '../../src/progress/store/home.ts'
 import { openStudy } from '../../src/progress/study/study.ts'
-import { enterChallenge } from '../challenge/runs.ts'
+import { enterChallenge } from '../progress/journal/challenge-runs.ts'
 import { Window } from './window.ts'
 
 const heals = { lab: 'heals', course: 'experiments' } as const

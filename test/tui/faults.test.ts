@@ -1,9 +1,9 @@
 import { cpSync, writeFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { enterChallenge } from '../challenge/runs.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
-import { answering, oneVote, snapshotOf, twoVotes } from '../lab/live/clusters.ts'
+import { enterChallenge } from '../progress/journal/challenge-runs.ts'
+import { answering, oneVote, snapshotOf, twoVotes } from '../testbed/live/clusters.ts'
 import { key, Window } from './window.ts'
 
 const split = snapshotOf({

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { listBlocks } from '../../src/course/lesson/blocks.ts'
 import type { Home } from '../../src/progress/store/home.ts'
 import { addToReading, loadReading } from '../../src/progress/store/reading.ts'
-import { folderWith } from '../dev/folder.ts'
+import { folderWith } from '../support/folder.ts'
 import { key, Window } from './window.ts'
 
 const lesson = `# Quorum

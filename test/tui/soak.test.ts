@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { soak } from '../bench/soak.ts'
+import { soak } from '../tools/bench/soak.ts'
 
 // The size of the process depends on when V8 returns pages to the system, so only `npm run bench` measures that size.
 describe('a UI that stays open', () => {

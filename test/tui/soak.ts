@@ -20,7 +20,7 @@ import { createPaint } from '../../src/render/terminal/paint.ts'
 import { appendEvents, listEventsBetween } from '../../src/testbed/live/live-events.ts'
 import { type LiveNodes, noSnapshot } from '../../src/testbed/live/live-snapshot.ts'
 import { openUi } from '../../src/tui/open.tsx'
-import { galeraText, sampleFor } from '../probe/live/recorded.ts'
+import { galeraText, sampleFor } from '../probes/live/recorded.ts'
 import { PreparedMachines } from './prepared.ts'
 
 /** The memory use after some time, in megabytes. */

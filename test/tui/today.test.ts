@@ -6,9 +6,9 @@ import { type Home, locateHome } from '../../src/progress/store/home.ts'
 import { ensureLearner } from '../../src/progress/store/learner.ts'
 import { openStudy, requireCourseLab } from '../../src/progress/study/study.ts'
 import { planToday } from '../../src/testbed/challenge/today.ts'
-import { enterChallenge, passed, wholeRun } from '../challenge/runs.ts'
-import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { enterChallenge, passed, wholeRun } from '../progress/journal/challenge-runs.ts'
+import { folderWith } from '../support/folder.ts'
+import { quorate } from '../support/program.ts'
 import { key, Window } from './window.ts'
 
 const course = await loadCourse('labs')

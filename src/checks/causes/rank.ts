@@ -16,7 +16,7 @@ import { describeCauses, describeSymptoms, type Failed, namesPath, placesService
 import { isReplicated } from './settings.ts'
 
 /**
- * The ranks go from the best to the worst. Add a rank or a rule only if a screen in `test/prove/first-evidence` gets
+ * The ranks go from the best to the worst. Add a rank or a rule only if a screen in `test/authoring/proofs/first-evidence` gets
  * worse without it.
  * - `seen`: a command of the check's task that was refused, or a block of that task that was left out
  * - `exact-cause`: a diagnosis that names the wrong line or file, and that file

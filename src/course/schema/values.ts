@@ -6,7 +6,7 @@ import type { Form } from '../load/problem.ts'
  * This folder has the schemas of a course's YAML files, and this file has their shared values. Unknown keys are errors.
  *
  * The descriptions are for authors. Editors show them through the JSON Schemas in `docs/schemas`, which `npm test --
- * test/course/json-schema.test.ts --project unit -u` generates from them. A schema with an `id` appears there
+ * test/authoring/new/json-schema.test.ts --project unit -u` generates from them. A schema with an `id` appears there
  * once; it has no description of its own, which would hide those of the keys that use it.
  *
  * Some schemas name a form, which stands for an error message in the catalogues (`forms`) that is clearer than zod's.

@@ -91,7 +91,7 @@ const busyRetry = { limit: 60_000, interval: 100 }
 
 /**
  * This client speaks the REST API of LXD and Incus, over the daemon's unix socket or HTTPS.
- * The client uses only calls that both daemons understand. `test/engines` has the contract.
+ * The client uses only calls that both daemons understand. `test/on-request/engines` has the contract.
  */
 export class LxdClient<Target extends EngineTarget = EngineTarget> {
   readonly target: Target

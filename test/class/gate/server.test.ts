@@ -10,7 +10,7 @@ import { createCredentials } from '../../../src/class/enrol.ts'
 import { maxOperations } from '../../../src/class/gate/operations.ts'
 import { runGate } from '../../../src/class/gate/server.ts'
 import { makeCertificate } from '../../../src/testbed/host-services/servers/certificate.ts'
-import { folderWith } from '../../dev/folder.ts'
+import { folderWith } from '../../support/folder.ts'
 
 /** A gate before an engine that lists a snapshot only when its operation has ended. */
 const gateWith = async (existing: number, commandsGoOn = false) => {

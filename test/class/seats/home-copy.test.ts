@@ -5,7 +5,7 @@ import { rootFolder } from '../../../src/base/root.ts'
 import { fetchHome } from '../../../src/class/seats/home-copy.ts'
 import { appendJournal } from '../../../src/progress/journal/journal.ts'
 import { locateHome } from '../../../src/progress/store/home.ts'
-import { folderWith } from '../../dev/folder.ts'
+import { folderWith } from '../../support/folder.ts'
 
 const journal = readFileSync(join(rootFolder, 'test/fixtures/released/state-1/journal.jsonl'), 'utf8')
 const firstLine = journal.slice(0, journal.indexOf('\n') + 1)

@@ -20,7 +20,7 @@ import {
   readFrom,
   sampleFor,
   timeText
-} from '../../probe/live/recorded.ts'
+} from '../../probes/live/recorded.ts'
 
 const messages = { en: await loadMessages('en'), 'zh-CN': await loadMessages('zh-CN') }
 const plain = createPaint(false, true)

@@ -13,7 +13,7 @@ import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
 import type { Entry } from '../../../src/tui/lab/checklist.ts'
 import { drawCheck, drawHints, makeUiPage } from '../../../src/tui/lab/details.ts'
-import { mixedText, solid } from '../../terminal/text.ts'
+import { mixedText, solid } from '../../render/terminal/text.ts'
 
 const english: Language = { locale: 'en', messages: en }
 const chinese: Language = { locale: 'zh-CN', messages: zhCN }

@@ -25,7 +25,7 @@ import {
   reduceQuiz
 } from '../../../src/tui/quiz/quiz.ts'
 import { drawQuiz } from '../../../src/tui/quiz/quiz-page.ts'
-import { mixedText, solid } from '../../terminal/text.ts'
+import { mixedText, solid } from '../../render/terminal/text.ts'
 
 const words = (text: string) => ({ en: text, 'zh-CN': text })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { measureWidth } from '../../../src/render/terminal/cells.ts'
-import { needs } from '../../dev/programs.ts'
+import { needs } from '../../support/programs.ts'
 import { openLocalShell, plain, shows, type } from './pty.ts'
 
 const timeout = { timeout: 60_000, interval: 5 }

@@ -5,7 +5,7 @@ import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import type { Capabilities, ColorDepth } from '../../../src/tui/frame/capabilities.ts'
 import { Emulator } from '../../../src/tui/shell/emulator.ts'
 import { drawScreen } from '../../../src/tui/shell/rows.ts'
-import { mixedText } from '../../terminal/text.ts'
+import { mixedText } from '../../render/terminal/text.ts'
 import { colorful, plain } from './pty.ts'
 
 const silent = { onReply: () => undefined, onMark: () => undefined }

@@ -1,0 +1,27 @@
+import { policies, type Settings } from '../../../src/course/quorum-model/rules.ts'
+
+/** A fault hits controller1, which has the VIP. `dead-bmc` is a cut of a controller whose BMC does not answer. */
+export interface RealCase extends Pick<Settings, 'policy' | 'fencing'> {
+  readonly name: string
+  readonly fault: 'cut' | 'hang' | 'dead-bmc'
+}
+
+/** What can be seen from outside. `count` is the first controller that has lost a vote. */
+export interface RealEvent {
+  readonly seconds: number
+  readonly kind: 'count' | 'release' | 'take' | 'fenced' | 'fence-failed'
+  readonly node: number
+}
+
+export const cases: readonly RealCase[] = policies.flatMap((policy) =>
+  [true, false].flatMap((fencing) =>
+    (['cut', 'hang', 'dead-bmc'] as const).map((fault) => ({
+      name: `${policy}.${fencing ? 'fencing' : 'no-fencing'}.${fault}`,
+      policy,
+      fencing,
+      fault
+    }))
+  )
+)
+
+export const fileOf = ({ name }: RealCase): string => `test/fixtures/quorum-model/${name}.json`

@@ -1,5 +1,0 @@
-// Builds the image that several tests share. Two tests that begin at the same time would each build the image.
-
-import { controllerImage, ownArchitecture } from './debian.ts'
-
-await controllerImage(ownArchitecture)
