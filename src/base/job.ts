@@ -1,3 +1,4 @@
+import type { StartedAgain, Wait } from '../i18n/subjects/controllers.ts'
 import type { NodeName } from './topology.ts'
 
 export interface ProgressEvent {
@@ -15,14 +16,6 @@ export interface ProgressEvent {
   readonly awaited?: readonly string[]
   /** These controllers hold up a step that takes long. */
   readonly waits?: readonly Wait[]
-}
-
-/** A `Wait` says why Quorate waits for a controller. */
-export interface Wait {
-  readonly node: NodeName
-  readonly on: 'answer' | 'power' | 'rescue' | 'boot' | 'address' | 'services'
-  /** The names are of units, addresses or services. */
-  readonly names: readonly string[]
 }
 
 /** These steps take time. Their texts are in `engine.steps` of the message catalogues. */
@@ -84,13 +77,6 @@ export const progressSteps = [
 export type ProgressStep = (typeof progressSteps)[number]
 
 export type Report = (event: ProgressEvent) => void
-
-/** This service ran when the controllers were saved or stopped, and their boot has not brought it back. */
-export interface StartedAgain {
-  readonly node: NodeName
-  readonly service: string
-  readonly why: 'not-enabled' | 'stopped'
-}
 
 /** The change concerns the network card through which this machine reaches the controllers. */
 export type CardChange = 'add' | 'remove'

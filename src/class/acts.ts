@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import type { Course } from '../course/course.ts'
-import type { Adjustment } from '../grading/finding.ts'
+import type { Adjustment } from '../i18n/subjects/submission-finding.ts'
 import { appendJournal, parseJournal, readJournal } from '../progress/journal/journal.ts'
 import { writeLearner } from '../progress/store/learner.ts'
 import { readManifest, removeManifest } from '../progress/store/manifest.ts'

@@ -1,56 +1,38 @@
-import { existsSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { findLayerFaults, layers } from './layers.ts'
+import { findLayerFaults, folderOrder } from './layers.ts'
 
 const faultsOf = (path: string, ...specifiers: readonly string[]): readonly string[] =>
   findLayerFaults(path, specifiers.map((specifier, index) => `import { x${index} } from '${specifier}'\n`).join(''))
 
 describe('an import', () => {
-  it('against the direction is a fault that says why, and what is allowed', () => {
-    expect(faultsOf('src/course/load/loader.ts', 'zod', '../../engine/engine.ts')).toEqual([
-      'src/course/load/loader.ts:2: src/course may not import src/engines/engine.ts: it reads the course, and reaches no machine, and may import probe, quorum-model/scene.ts'
+  it('that runs upward is a fault that names the allowed folders', () => {
+    expect(faultsOf('src/render/html/page.ts', 'zod', '../../engines/engine.ts')).toEqual([
+      'src/render/html/page.ts:2: may not import src/engines/engine.ts, because a folder imports only from the folders after it: render, base, i18n, launch'
     ])
   })
 
-  it.each([
-    ['src/checks/judge/run.ts', '../engine/engine.ts'],
-    ['src/engines/lxd/client.ts', '../../lab/store/home.ts'],
-    ['src/progress/store/home.ts', '../inspect/health.ts'],
-    ['src/progress/study/study.ts', '../../grade/score.ts'],
-    ['src/tui/frame/ui.ts', '../shell/rows.ts'],
-    ['src/tui/open.tsx', '../cli/main.ts'],
-    ['src/i18n/en/cli.ts', '../../prove/verify.ts'],
-    ['src/base/errors.ts', '../engine/engine.ts'],
-    ['src/launch/run.js', '../common/errors.ts'],
-    ['src/cli/main.ts', '../bin.ts'],
-    ['src/cli/main.ts', '../dev/terminal.ts'],
-    ['test/tools/svg.ts', '../../test/tui/window.ts']
-  ])('is a fault in %s of %s', (path, specifier) => {
-    expect(faultsOf(path, specifier)).toHaveLength(1)
+  it('between two folders is allowed in exactly one direction', () => {
+    const folders = folderOrder.slice(1)
+    for (const [index, upper] of folders.entries()) {
+      for (const lower of folders.slice(index + 1)) {
+        expect(faultsOf(`src/${upper}/one.ts`, `../${lower}/other.ts`, './own.ts')).toEqual([])
+        expect(faultsOf(`src/${lower}/one.ts`, `../${upper}/other.ts`)).toHaveLength(1)
+      }
+    }
   })
 
-  it.each([
-    ['src/checks/judge/run.ts', '../course/course.ts'],
-    ['src/cli/main.ts', '../lab/store/home.ts'],
-    ['src/testbed/inspect/health.ts', '../store/manifest.ts'],
-    ['src/progress/store/home.ts', './files.ts'],
-    ['src/tui/App.tsx', './frame/ui.ts'],
-    ['src/i18n/en/cli.ts', '../../prove/part.ts'],
-    ['src/render/terminal/wrap.ts', '../i18n/messages.ts'],
-    ['src/probes/systems/vip/vip.ts', '../../../common/topology.ts'],
-    ['src/base/errors.ts', '../i18n/messages.ts'],
-    ['src/launch/run.js', './node-version.js']
-  ])('is none in %s of %s', (path, specifier) => {
-    expect(faultsOf(path, specifier)).toEqual([])
+  it.each(['../bin.ts', '../../test/tools/terminal.ts'])('of %s is a fault in the topmost folder, too', (specifier) => {
+    expect(faultsOf('src/cli/main.ts', specifier)).toHaveLength(1)
   })
 
   it('cannot hide in a type, a re-export, an import at run time or several lines', () => {
     const text = [
-      "import type { B } from '../engine/engine.ts'",
-      "export * from '../engine/engine.ts'",
-      "export const c = await import('../engine/engine.ts')",
-      "import {\n  d\n} from '../engine/engine.ts'",
-      "import '../engine/engine.ts'"
+      "import type { B } from '../engines/engine.ts'",
+      "export * from '../engines/engine.ts'",
+      "export const c = await import('../engines/engine.ts')",
+      "import {\n  d\n} from '../engines/engine.ts'",
+      "import '../engines/engine.ts'"
     ].join('\n')
     expect(findLayerFaults('src/course/planted.ts', text)).toHaveLength(5)
   })
@@ -59,6 +41,8 @@ describe('an import', () => {
     ['node:child_process', 'src/base/programs/run.ts', 'src/testbed/machines/setup.ts'],
     ['execa', 'src/base/programs/run.ts', 'src/engines/vagrant/ssh.ts'],
     ['@lydell/node-pty', 'src/base/programs/terminal.ts', 'src/tui/shell/deck.ts'],
+    ['../base/programs/run.ts', 'src/engines/host.ts', 'src/checks/planted.ts'],
+    ['../base/programs/run.ts', 'src/testbed/planted.ts', 'src/progress/planted.ts'],
     ['react', 'src/tui/lab/LabPanes.tsx', 'src/cli/main.ts'],
     ['react/jsx-runtime', 'src/tui/App.tsx', 'src/base/errors.ts'],
     ['ink', 'src/tui/App.tsx', 'src/render/terminal/paint.ts']
@@ -68,32 +52,14 @@ describe('an import', () => {
   })
 })
 
-describe('the table of layers', () => {
-  it('has to have a line for every folder', () => {
-    expect(faultsOf('src/testbed/loose.ts')).toEqual([
-      'src/testbed/loose.ts: test/tools/layers.ts does not say what this folder may import'
+describe('the order of the folders', () => {
+  it('has exactly the entries of src', () => {
+    expect(folderOrder.toSorted()).toEqual(readdirSync('src').toSorted())
+  })
+
+  it('makes a file in a new folder a fault', () => {
+    expect(faultsOf('src/new/file.ts')).toEqual([
+      'src/new/file.ts: its folder has no place in the order of test/tools/layers.ts'
     ])
-    expect(faultsOf('src/new/file.ts')).toHaveLength(1)
-  })
-
-  it('names nothing that is not there', () => {
-    const named = Object.entries(layers).flatMap(([name, { imports }]) => [name, ...imports])
-    expect(named.filter((name) => !existsSync(`src/${name}`))).toEqual([])
-  })
-
-  it('lets no folder import one that may import it', () => {
-    const names = Object.keys(layers)
-    const below = (name: string): readonly string[] =>
-      names.filter(
-        (other) =>
-          other !== name &&
-          layers[name]?.imports.some((allowed) => other === allowed || other.startsWith(`${allowed}/`))
-      )
-    let left = names
-    for (let before = 0; before !== left.length;) {
-      before = left.length
-      left = left.filter((name) => below(name).some((other) => left.includes(other)))
-    }
-    expect(left).toEqual([])
   })
 })

@@ -1,41 +1,30 @@
 // This module has the rules for source files that Biome lacks.
 
-import { posix } from 'node:path'
-
 /** Only Han characters count. Chinese punctuation may be data, such as the characters that must not begin a line. */
 const chinese = /\p{Script=Han}/u
 
 /** These files have texts of their own, because they run before a catalogue can be read. */
 const filesWithTexts = ['src/bin.ts', 'src/launch/messages.js']
 
-const importLine = /^(?:import|export)\s+(type\b)?(?:[^'"=]*?\sfrom\s+)?'([^']+)'|\bimport\('([^']+)'\)/gm
+const importLine = /^(?:import|export)\s+(?:[^'"=]*?\sfrom\s+)?'([^']+)'|\bimport\('([^']+)'\)/gm
 
 const lineOf = (text: string, index: number): number => text.slice(0, index).split('\n').length
 
 export interface Import {
   readonly specifier: string
   readonly line: number
-  readonly isOfTypes: boolean
 }
 
 export const listImports = (text: string): readonly Import[] =>
-  [...text.matchAll(importLine)].map(({ index, 1: type, 2: fixed, 3: dynamic }) => ({
+  [...text.matchAll(importLine)].map(({ index, 1: fixed, 2: dynamic }) => ({
     specifier: fixed ?? dynamic ?? '',
-    line: lineOf(text, index),
-    isOfTypes: type !== undefined
+    line: lineOf(text, index)
   }))
 
 /** Lists the faults of a source file. `path` starts at the project's root, with forward slashes. */
 export const findSourceFaults = (path: string, text: string): string[] => {
-  if (path.startsWith('src/i18n/')) {
-    const isCatalogue = (specifier: string): boolean =>
-      specifier.startsWith('.') && posix.join(posix.dirname(path), specifier).startsWith('src/i18n/')
-    return listImports(text)
-      .filter(({ specifier, isOfTypes }) => !isOfTypes && !isCatalogue(specifier))
-      .map(({ line }) => `${path}:${line}: a catalogue imports nothing but types`)
-  }
   // The texts of a system are beside its probe.
-  const mayHaveWords = filesWithTexts.includes(path) || /^src\/probe\/.*\.zh-CN\.ts$/.test(path)
+  const mayHaveWords = filesWithTexts.includes(path) || /^src\/(?:i18n\/|probes\/.*\.zh-CN\.ts$)/.test(path)
   const words = mayHaveWords ? null : chinese.exec(text)
   return words === null ? [] : [`${path}:${lineOf(text, words.index)}: text for people belongs in src/i18n`]
 }

@@ -2,10 +2,10 @@
 
 import { isExperiment } from '../../course/course.ts'
 import { findTimeOuts } from '../../course/lint/time-outs.ts'
-import type { ProblemDetail } from '../../course/load/problem.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { Expectation, WrittenMatcher } from '../../course/schema/matcher.ts'
 import { fillMatcher, findPlaceholders } from '../../course/variables.ts'
+import type { ProblemDetail } from '../../i18n/subjects/course-problem.ts'
 import type { FactValue } from '../../probes/probe.ts'
 import { meetsMatcher } from './matcher.ts'
 

@@ -6,12 +6,7 @@ import { lintPlaceholders } from '../../course/lint/lint-texts.ts'
 import { isInherited } from '../../course/load/built-in.ts'
 import { findSizeProblem } from '../../course/load/files.ts'
 import { type ParsedCourse, parseCourse } from '../../course/load/parse.ts'
-import {
-  type Problem,
-  type ProblemDetail,
-  prepareProblemsForDisplay,
-  type SourceLocation
-} from '../../course/load/problem.ts'
+import { prepareProblemsForDisplay } from '../../course/load/problem.ts'
 import { describeUnknown, type ReportProblem } from '../../course/load/report-problem.ts'
 import { readSources, requireCourse } from '../../course/load/sources.ts'
 import { locateValues, type Path, type Places } from '../../course/load/yaml.ts'
@@ -26,6 +21,7 @@ import {
   parseWholePlaceholder
 } from '../../course/variables.ts'
 import { locales } from '../../i18n/messages.ts'
+import type { Problem, ProblemDetail, SourceLocation } from '../../i18n/subjects/course-problem.ts'
 import { describeFact, describeProbe, type FactType, facts, findGeneralProbe } from '../../probes/registry.ts'
 import { lintAnswers } from './lint-answers.ts'
 

@@ -2,8 +2,8 @@
 
 import { readFile } from 'node:fs/promises'
 import { stripControl } from '../../base/text/control.ts'
-import type { Adjustment } from '../../grading/finding.ts'
 import { findAllowance } from '../../grading/gradebook/adjustments.ts'
+import type { Adjustment } from '../../i18n/subjects/submission-finding.ts'
 import { type Briefing, readMessages } from '../../progress/store/classroom.ts'
 import { writeJson } from '../../progress/store/files.ts'
 import type { Home } from '../../progress/store/home.ts'

@@ -5,7 +5,7 @@ import { findAdjustmentsFile } from '../../class/adjustments.ts'
 import { listRoster } from '../../class/results.ts'
 import { type ClassRegister, readClass } from '../../class/store.ts'
 import { listGradedParts } from '../../course/grading/parts.ts'
-import { type Adjustment, findTopWeight } from '../../grading/finding.ts'
+import { findTopWeight } from '../../grading/finding.ts'
 import { findAllowance } from '../../grading/gradebook/adjustments.ts'
 import {
   type AdjustmentsFile,
@@ -26,6 +26,7 @@ import {
 import { packResult } from '../../grading/report/packed.ts'
 import type { GradingContext } from '../../grading/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
+import type { Adjustment } from '../../i18n/subjects/submission-finding.ts'
 import type { CliContext } from '../context.ts'
 
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {

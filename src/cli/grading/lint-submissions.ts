@@ -1,12 +1,13 @@
 // `lint --submissions` shows what a course would do to grades that are handed in, before the course is sent out.
 
 import { stripControl } from '../../base/text/control.ts'
-import { findTopWeight, type SubmissionFinding } from '../../grading/finding.ts'
+import { findTopWeight } from '../../grading/finding.ts'
 import { isOpenEdit } from '../../grading/gradebook/decisions.ts'
 import { buildGradebook } from '../../grading/gradebook/gradebook.ts'
 import { withInputs } from '../../grading/gradebook/inputs.ts'
 import { groupNotes } from '../../grading/report/words.ts'
 import { loadGradingContext } from '../../grading/scoring/grading-context.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import { listTitledParts } from '../../progress/score/parts.ts'
 import type { CliContext } from '../context.ts'
 import { loadExceptions } from './adjusted.ts'

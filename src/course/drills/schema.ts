@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Form } from '../load/problem.ts'
+import type { Form } from '../../i18n/subjects/course-problem.ts'
 import { step as experimentStep, makeClientSchema } from '../schema/check.ts'
 import { duration, id, text } from '../schema/values.ts'
 

@@ -1,8 +1,8 @@
 // This module finds names of sequences, faults and promises that do not exist. A course with such a name does not load,
 // because it would test less than its author has written, and still give the points.
 
+import type { Problem, Referent } from '../../i18n/subjects/course-problem.ts'
 import { isExperiment } from '../course.ts'
-import type { Problem, Referent } from '../load/problem.ts'
 import { describeUnknown } from '../load/report-problem.ts'
 import type { Path, Places } from '../load/yaml.ts'
 import type { SharedExperiments } from '../schema/experiments.ts'

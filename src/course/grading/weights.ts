@@ -1,7 +1,7 @@
 // `grading.points` and `grading.weights` apply when a course is loaded, so all screens and grades have equal points.
 
+import type { Problem } from '../../i18n/subjects/course-problem.ts'
 import { type CourseLab, getWrittenPoints } from '../course.ts'
-import type { Problem } from '../load/problem.ts'
 import { describeUnknown } from '../load/report-problem.ts'
 import type { Places } from '../load/yaml.ts'
 import type { Grading } from '../schema/course.ts'

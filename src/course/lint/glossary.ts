@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path'
 import { readText } from '../../base/files/read-text.ts'
+import type { WordAdvice } from '../../i18n/subjects/course-problem.ts'
 import { avoidedWords } from '../../i18n/zh-CN/glossary.ts'
 import { findCodeBlocks } from '../lesson/lesson.ts'
-import type { WordAdvice } from '../load/problem.ts'
 import { readSources } from '../load/sources.ts'
 import type { SourceFile } from '../load/yaml.ts'
 

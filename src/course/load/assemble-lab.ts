@@ -1,6 +1,6 @@
 // This module joins the files of a lab, or of the folder `experiments`, as if they were one YAML file.
 
-import type { Problem } from './problem.ts'
+import type { Problem } from '../../i18n/subjects/course-problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import type { SourceGroup } from './sources.ts'
 import { isMapping, locateValues, type Path, parseYaml, type Reading } from './yaml.ts'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { getMessage, isSystemError } from '../../base/errors.ts'
 import { isOversized, requireSize, sizeLimits } from '../../base/files/in-file.ts'
 import { isLeftBehind } from '../../base/files/left-behind.ts'
-import type { Problem } from './problem.ts'
+import type { Problem } from '../../i18n/subjects/course-problem.ts'
 
 /** Lists the sorted names in a folder, without what systems and editors leave behind. A missing folder is empty. */
 export const listFolderNames = (folder: string): readonly string[] => {

@@ -1,5 +1,5 @@
 import { findNearest } from '../../base/text/nearest.ts'
-import type { ProblemDetail, Referent, SourceLocation } from './problem.ts'
+import type { ProblemDetail, Referent, SourceLocation } from '../../i18n/subjects/course-problem.ts'
 
 export type ReportProblem = (place: SourceLocation, detail: ProblemDetail) => void
 

@@ -1,8 +1,8 @@
+import type { Problem } from '../../i18n/subjects/course-problem.ts'
 import { parseChallengeName } from '../challenge/kinds.ts'
 import type { Course } from '../course.ts'
 import { listExamGaps, listExams } from '../grading/exam.ts'
 import { findGroup, listPartNames } from '../grading/parts.ts'
-import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import type { Places } from './yaml.ts'
 

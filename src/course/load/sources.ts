@@ -1,9 +1,9 @@
 import { join, resolve } from 'node:path'
 import { callError } from '../../base/errors.ts'
 import { readText } from '../../base/files/read-text.ts'
+import type { Problem } from '../../i18n/subjects/course-problem.ts'
 import { builtInFolder } from './built-in.ts'
 import { describeUnreadable, listFolderNames, readCourseFileBytes } from './files.ts'
-import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
 
 /** A lab may keep each of these lists of `lab.yaml` in a separate file, `KEY.yaml`. */

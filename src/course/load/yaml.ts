@@ -13,7 +13,7 @@ import {
   type ProblemDetail,
   type SourceLocation,
   type YamlType
-} from './problem.ts'
+} from '../../i18n/subjects/course-problem.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 
 /** A path has the keys and list positions that lead to a value in a YAML document. */

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { nodeNames } from '../../base/topology.ts'
-import type { Form } from '../load/problem.ts'
+import type { Form } from '../../i18n/subjects/course-problem.ts'
 
 /**
  * This folder has the schemas of a course's YAML files, and this file has their shared values. Unknown keys are errors.

@@ -3,9 +3,10 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Values } from '../../course/variables.ts'
+import type { EditedItem, SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import type { Credit, LabGrade } from '../../progress/score/grade.ts'
 import { hasSameTexts, isRightAnswer } from '../../progress/score/recorded-answer.ts'
-import { type EditDecision, type EditedItem, type SubmissionFinding, settleDoubt } from '../finding.ts'
+import { type EditDecision, settleDoubt } from '../finding.ts'
 import type { Work } from '../scoring/works.ts'
 
 /**

@@ -5,10 +5,11 @@ import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { listExams } from '../../course/grading/exam.ts'
 import { listGradedDrills, listGradedLabs } from '../../course/grading/parts.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import { type Attempt, findAttempts } from '../../progress/journal/attempts.ts'
 import type { JournalLine } from '../../progress/journal/journal-line.ts'
 import { makeWorkspaceId, parseWorkspaceId } from '../../progress/store/workspace-id.ts'
-import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
+import { type EditDecision, getLabId } from '../finding.ts'
 import { mapItemIds, type Submission } from '../submission/submission.ts'
 
 /** This type pairs a submission with its journal. */

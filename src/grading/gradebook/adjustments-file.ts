@@ -10,7 +10,8 @@ import { getOwnTimeZone, needsTimeZone, parseMoment } from '../../course/grading
 import { listPartNames, type Part, selectParts } from '../../course/grading/parts.ts'
 import { roundToHundredths } from '../../course/grading/weights.ts'
 import { parseYamlDocument } from '../../course/load/yaml-document.ts'
-import type { Adjustment, AdjustmentMistake, Decision, EditDecision } from '../finding.ts'
+import type { Adjustment, AdjustmentMistake } from '../../i18n/subjects/submission-finding.ts'
+import type { Decision, EditDecision } from '../finding.ts'
 import { fileIdLength } from './decisions.ts'
 
 export interface AdjustmentRules {

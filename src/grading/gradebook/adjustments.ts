@@ -1,8 +1,8 @@
 // This module applies the instructor's exceptions to the grade of a student.
 
+import type { Adjustment, SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import { addSums, type Grade, type LabGrade } from '../../progress/score/grade.ts'
 import type { Allowance } from '../../progress/score/reductions.ts'
-import type { Adjustment, SubmissionFinding } from '../finding.ts'
 
 /** Sums up a student's adjustments that change how points count. @returns undefined if there are none */
 export const findAllowance = (own: readonly Adjustment[]): Allowance | undefined => {

@@ -2,8 +2,8 @@
 
 import { findDeadline } from '../../course/grading/due.ts'
 import type { Part } from '../../course/grading/parts.ts'
+import type { Adjustment, SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import type { LabGrade } from '../../progress/score/grade.ts'
-import type { Adjustment, SubmissionFinding } from '../finding.ts'
 import { findAllowance } from './adjustments.ts'
 import { type GradedFile, getHandInTime, listResults } from './counted.ts'
 

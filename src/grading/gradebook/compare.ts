@@ -1,4 +1,4 @@
-import type { SubmissionFinding } from '../finding.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import { type Fingerprints, noJournal } from '../scoring/regrade.ts'
 import { getHandInTime } from './counted.ts'

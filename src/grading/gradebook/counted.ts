@@ -1,7 +1,7 @@
 // This module chooses which of a student's results in one lab counts (docs/reference/grading.md and submissions.md).
 
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import type { LabGrade } from '../../progress/score/grade.ts'
-import type { SubmissionFinding } from '../finding.ts'
 import type { Regraded } from '../scoring/regrade.ts'
 
 export type Counts = 'newest' | 'best'

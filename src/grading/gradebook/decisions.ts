@@ -1,7 +1,8 @@
 // The instructor accepts or rejects single files.
 
 import { createHash } from 'node:crypto'
-import { type Decision, type EditedItem, findTopWeight, getWeight, type SubmissionFinding } from '../finding.ts'
+import type { EditedItem, SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
+import { type Decision, findTopWeight, getWeight } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import type { ComparedSubmission } from './compare.ts'
 import type { SubmissionResult } from './intake.ts'

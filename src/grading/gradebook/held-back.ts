@@ -1,16 +1,9 @@
 // This module applies the scope and the lifts of `findingRules` to the files of one student.
 
 import { getPartId } from '../../course/grading/parts.ts'
+import type { Adjustment, SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import type { LabGrade } from '../../progress/score/grade.ts'
-import {
-  type Adjustment,
-  getFindingRule,
-  getWeight,
-  isAccepted,
-  type Lift,
-  type SubmissionFinding,
-  settleDoubt
-} from '../finding.ts'
+import { getFindingRule, getWeight, isAccepted, type Lift, settleDoubt } from '../finding.ts'
 import { findGivenCredit, isExcused } from './adjustments.ts'
 import { type Counts, findCountedResult, type GradedFile, listCandidates, listResults } from './counted.ts'
 

@@ -1,6 +1,7 @@
 // This module compares the files of one student, which may come from several computers.
 
-import { isAccepted, type SubmissionFinding } from '../finding.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
+import { isAccepted } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import { findTakenBackEvents, unpackHistory } from '../scoring/history.ts'
 import { noJournal } from '../scoring/regrade.ts'

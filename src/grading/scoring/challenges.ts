@@ -9,6 +9,7 @@ import { getChallengeName } from '../../course/challenge/kinds.ts'
 import { type Course, type CourseLab, isExperiment, listFactChecks } from '../../course/course.ts'
 import type { CheckDefinition, ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues } from '../../course/variables.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import {
   type ChallengeResult,
   type ChallengeRun,
@@ -21,7 +22,6 @@ import { isPassedUnrecorded, type JudgedRun, listRunsThatMayCount } from '../../
 import type { Credit } from '../../progress/score/grade.ts'
 import { listCountedChecks } from '../../progress/score/work.ts'
 import type { ChallengeEvidence } from '../../progress/store/evidence.ts'
-import type { SubmissionFinding } from '../finding.ts'
 import { hasEvidence, parseRecordedFacts } from '../submission/evidence.ts'
 import { restoreSubmittedChecks } from './earlier-checks.ts'
 

@@ -1,8 +1,8 @@
 // This module finds the events of a journal that a learner cannot take back, and compares them between submissions.
 
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import type { FinalEvent } from '../../i18n/subjects/submission-finding.ts'
 import type { JournalLine } from '../../progress/journal/journal.ts'
-import type { FinalEvent } from '../finding.ts'
 
 interface Entry extends FinalEvent {
   readonly at: string

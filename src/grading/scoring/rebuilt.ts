@@ -1,10 +1,10 @@
 // This module finds the labs that have points although they were graded on reference files, after a free `goto`.
 
 import { type CourseLab, isExperiment } from '../../course/course.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import type { JournalLine } from '../../progress/journal/journal-line.ts'
 import type { Grade } from '../../progress/score/grade.ts'
 import { courseWorkspace } from '../../progress/store/workspace-id.ts'
-import type { SubmissionFinding } from '../finding.ts'
 
 type Rebuild = Extract<JournalLine, { event: 'rebuilt' }>
 

@@ -3,8 +3,9 @@
 import { isAtLeast, version } from '../../base/version.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Unedited } from '../../course/load/unedited.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import type { OpenItem } from '../edits/open-items.ts'
-import { getLabId, type SubmissionFinding } from '../finding.ts'
+import { getLabId } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** Finds the experiments that were run in a version which these labs do not have yet. */

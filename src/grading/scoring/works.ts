@@ -6,9 +6,10 @@ import type { Course } from '../../course/course.ts'
 import { findExam, listExams, narrowCourseToExam } from '../../course/grading/exam.ts'
 import { addExamToId, removeExamFromId } from '../../course/grading/exam-ids.ts'
 import type { Exam } from '../../course/schema/course.ts'
+import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import { listExamLines, listHomeworkLines } from '../../progress/journal/attempts.ts'
 import { findFormerId, type HandedIn } from '../edits/renames.ts'
-import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
+import { type EditDecision, getLabId } from '../finding.ts'
 import { mapItemIds, type Submission, splitByWorkspace } from '../submission/submission.ts'
 
 export interface Work extends HandedIn {

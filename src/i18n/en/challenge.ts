@@ -1,10 +1,10 @@
-import type { Challenge, ChallengeKind, Help, HelpStep } from '../../course/challenge/kinds.ts'
+import type { HelpKind, NamedChallenge } from '../subjects/work.ts'
 
 const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
 const kinds = { build: 'Build', repair: 'Repair' } as const
 
-const subjectOf = (p: Challenge): string => (p.task ? `the task ${p.task} in ${p.lab}` : p.lab)
+const subjectOf = (p: NamedChallenge): string => (p.task ? `the task ${p.task} in ${p.lab}` : p.lab)
 
 const helpNames = {
   controller: 'the controller to look on',
@@ -25,12 +25,12 @@ export const challenge = {
   },
   /** Tables use these short forms. */
   short: { open: 'not passed', passed: 'passed' },
-  result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}: ${p.result}`,
-  name: (p: Challenge) => `${kinds[p.kind]} of ${subjectOf(p)}`,
-  state: (p: Challenge & { result: string }) => `${kinds[p.kind]} of ${subjectOf(p)}: ${p.result}.`,
+  result: (p: { kind: NamedChallenge['kind']; result: string }) => `${kinds[p.kind]}: ${p.result}`,
+  name: (p: NamedChallenge) => `${kinds[p.kind]} of ${subjectOf(p)}`,
+  state: (p: NamedChallenge & { result: string }) => `${kinds[p.kind]} of ${subjectOf(p)}: ${p.result}.`,
   aboutResults: 'The best run of each challenge, as your course judges its evidence.',
   openPoints: (points: number) => `${points} for challenges`,
-  inRoom: (kind: ChallengeKind) => `${kind} challenge`,
+  inRoom: (kind: NamedChallenge['kind']) => `${kind} challenge`,
   none: 'No lab of this course has a challenge.',
   notTried: 'not tried',
   builtTasks: (count: number) => `Builds of one task: ${count} passed`,
@@ -42,18 +42,18 @@ export const challenge = {
       ? `You build one task, in about ${p.minutes} minutes. The earlier tasks are done.`
       : `The whole build takes about ${p.minutes} minutes, without its experiments.`,
   offer: (lab: string) => `Can you do it without the lesson? Try it in a few days: quorate challenge ${lab}`,
-  givingUp: (p: Challenge) =>
+  givingUp: (p: NamedChallenge) =>
     `You have not passed the ${p.kind} of ${subjectOf(p)}. A new run deletes your work in it.`,
-  giveUpQuestion: (p: Challenge) =>
+  giveUpQuestion: (p: NamedChallenge) =>
     `You have not passed the ${p.kind} of ${subjectOf(p)}. If you give it up, your work in it is deleted. Give it up?`,
   resuming: 'Saving your work, and bringing the challenge back',
-  resumed: (p: Challenge) =>
+  resumed: (p: NamedChallenge) =>
     `You are in the ${p.kind} of ${subjectOf(p)}, where you left it. To begin it again: quorate challenge --again`,
-  paused: (p: Challenge & { command: string }) =>
+  paused: (p: NamedChallenge & { command: string }) =>
     `The ${p.kind} of ${subjectOf(p)} is kept. To go on with it: quorate ${p.command}`,
   causeEndsPoints:
     'If Quorate names the cause, this run of the repair earns no points. A new run, with a new mistake, can still earn them.',
-  stepTitle: (step: HelpStep) => `Help: ${helpNames[step]}`,
+  stepTitle: (step: HelpKind) => `Help: ${helpNames[step]}`,
   lookOn: (nodes: string) => `Look on ${nodes}.`,
   failingCheck: (title: string) => `This check does not pass: ${title}`,
   nothingToTell: 'No check has a cause to show now.',
@@ -68,9 +68,9 @@ export const challenge = {
   preparing: 'Saving your work, and preparing the controllers for the challenge',
   steps: { 'make-mistakes': 'Breaking something' },
   begun: {
-    build: (p: Challenge) =>
+    build: (p: NamedChallenge) =>
       `The challenge has begun. Build ${subjectOf(p)} as its sheet describes. You have fresh controllers and new values. It is passed when all checks and experiments pass.`,
-    repair: (p: Challenge) =>
+    repair: (p: NamedChallenge) =>
       `The challenge has begun. The controllers have ${p.lab} with a mistake in it. Find the mistake with the system's own programs, and repair it. The sheet describes the right state. Its values are not those of your own cluster. After three passed repairs of a lab, there are usually two mistakes.`
   },
   complaint: {
@@ -127,12 +127,12 @@ export const challenge = {
   inUi: {
     sheet: 'Sheet',
     result: 'Result',
-    aside: (p: { kind: ChallengeKind; help: number }) =>
+    aside: (p: { kind: NamedChallenge['kind']; help: number }) =>
       `${kinds[p.kind]} challenge${p.help === 0 ? '' : `, help used ${times(p.help)}`}`,
     concealed: 'Press h for help with this check.',
     noHelp: 'An exam does not show what was found.',
     nothingToTell: 'No check has a cause to show now. L opens the lesson.',
-    nextStep: (kind: Help['kind']) => `Press h for the next step: ${helpNames[kind]}.`,
+    nextStep: (kind: HelpKind) => `Press h for the next step: ${helpNames[kind]}.`,
     liveHidden: 'The live view would give the mistake away, so it is hidden for now.',
     experimentsLater: 'The experiments can run when the mistake is repaired.',
     readMore: 'Press w for the review of your work.',
@@ -191,7 +191,7 @@ export const challengeErrors = {
     message: 'The controllers hold a challenge that this course or this progress does not have.',
     fix: 'Use the course that it was begun with, or go back to your own work: quorate challenge end'
   }),
-  'challenge-not-begun': (p: Challenge) => ({
+  'challenge-not-begun': (p: NamedChallenge) => ({
     message: `You have no ${p.kind} of ${subjectOf(p)} that you could give up.`,
     fix: 'See the challenges: quorate challenge'
   }),

@@ -1,4 +1,6 @@
-import type { StartedAgain } from '../../base/job.ts'
+import { formatDelay } from '../delay.ts'
+import { plainMoment } from '../moment.ts'
+import type { StartedAgain } from '../subjects/controllers.ts'
 import type {
   Adjustment,
   AdjustmentMistake,
@@ -6,9 +8,7 @@ import type {
   FinalEvent,
   FindingCode,
   SubmissionFinding
-} from '../../grading/finding.ts'
-import { formatDelay } from '../delay.ts'
-import { plainMoment } from '../moment.ts'
+} from '../subjects/submission-finding.ts'
 
 const plural = (count: number, one: string, many: string): string => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 

@@ -1,4 +1,4 @@
-import type { CheckProblem } from '../../authoring/proofs/lesson/fault.ts'
+import type { CheckProblem } from '../subjects/proofs.ts'
 
 /** These texts are for `verify --lesson`. */
 export const lessonRun = {

@@ -1,4 +1,4 @@
-import type { PictureNode } from '../../render/picture/state.ts'
+import type { SpokenNode } from '../subjects/work.ts'
 
 const spokenStates = {
   running: 'runs',
@@ -35,7 +35,7 @@ export const picture = {
     cut: 'The network is cut into two sides.',
     side: (p: { number: number | undefined; votes: number; total: number; hasQuorum: boolean }) =>
       `${p.number ? `Side ${p.number}` : 'The cluster'} counts ${p.votes} of ${p.total} votes, and has ${p.hasQuorum ? '' : 'no '}quorum.`,
-    node: (p: PictureNode) =>
+    node: (p: SpokenNode) =>
       `controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? ', holds the VIP' : ''}${p.isBeingFenced ? ', is being fenced' : ''}${p.hasDeadBmc ? ', has a dead BMC' : ''}.${p.database ? ` Its database ${spokenDatabases[p.database]}.` : ''}`
   }
 } as const

@@ -1,5 +1,4 @@
-import type { RecordingFault } from '../../authoring/proofs/recording/fault.ts'
-import type { StatusCounts } from '../../authoring/proofs/recording/status.ts'
+import type { RecordingFault, StatusCounts } from '../subjects/proofs.ts'
 
 /** These texts are for `verify --record` and `verify --replay`. */
 export const recordings = {

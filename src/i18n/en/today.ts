@@ -1,11 +1,11 @@
-import type { Challenge } from '../../course/challenge/kinds.ts'
+import type { NamedChallenge } from '../subjects/work.ts'
 
 /** These texts say what is due today, at the top of the list of labs. */
 export const today = {
   title: 'Today',
   questions: (count: number) =>
     `${count} ${count === 1 ? 'question from an earlier lab' : 'questions from earlier labs'}, without points`,
-  challenge: (p: Challenge) =>
+  challenge: (p: NamedChallenge) =>
     p.kind === 'build' ? `Build ${p.lab} without its lesson` : `Repair a mistake in ${p.lab}`,
   /** This text is for a terminal without the UI. */
   withCommand: (p: { text: string; command: string }) => `Today: ${p.text}. Run: quorate ${p.command}`,

@@ -1,7 +1,7 @@
-import type { WorkspaceKind } from '../../progress/store/workspace-id.ts'
+import type { NamedWorkspaceKind } from '../subjects/work.ts'
 
 export interface NamedWorkspace {
-  readonly kind: WorkspaceKind
+  readonly kind: NamedWorkspaceKind
   readonly name: string
 }
 

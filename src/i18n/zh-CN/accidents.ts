@@ -1,5 +1,4 @@
-import type { Wait } from '../../base/job.ts'
-import type { Damage } from '../../probes/live/damage.ts'
+import type { Damage, Wait } from '../subjects/controllers.ts'
 
 type Words = (subjects: string, node: string) => string
 

@@ -1,8 +1,8 @@
-import type { Challenge, ChallengeKind, Help, HelpStep } from '../../course/challenge/kinds.ts'
+import type { HelpKind, NamedChallenge } from '../subjects/work.ts'
 
 const kinds = { build: '搭建', repair: '排障' } as const
 
-const subjectOf = (p: Challenge): string => (p.task ? `${p.lab} 中任务 ${p.task}` : p.lab)
+const subjectOf = (p: NamedChallenge): string => (p.task ? `${p.lab} 中任务 ${p.task}` : p.lab)
 
 const helpNames = { controller: '该查看的控制节点', command: '用来查看的命令', causes: '原因', lesson: '讲义' } as const
 
@@ -17,12 +17,12 @@ export const challenge = {
     causeNamed: (result: string) => `${result}，已指出原因（不计分）`
   },
   short: { open: '未通过', passed: '通过' },
-  result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}：${p.result}`,
-  name: (p: Challenge) => `${subjectOf(p)} 的${kinds[p.kind]}挑战`,
-  state: (p: Challenge & { result: string }) => `${subjectOf(p)} 的${kinds[p.kind]}挑战：${p.result}。`,
+  result: (p: { kind: NamedChallenge['kind']; result: string }) => `${kinds[p.kind]}：${p.result}`,
+  name: (p: NamedChallenge) => `${subjectOf(p)} 的${kinds[p.kind]}挑战`,
+  state: (p: NamedChallenge & { result: string }) => `${subjectOf(p)} 的${kinds[p.kind]}挑战：${p.result}。`,
   aboutResults: '每项挑战的最好成绩，由你的课程根据证据重新评定。',
   openPoints: (points: number) => `挑战 ${points} 分`,
-  inRoom: (kind: ChallengeKind) => `${kinds[kind]}挑战`,
+  inRoom: (kind: NamedChallenge['kind']) => `${kinds[kind]}挑战`,
   none: '本课程的实验都没有挑战。',
   notTried: '未尝试',
   builtTasks: (count: number) => `单项任务搭建：已通过 ${count} 项`,
@@ -34,16 +34,16 @@ export const challenge = {
       ? `你只搭建一项任务，大约需要 ${p.minutes} 分钟。前面的任务都已完成。`
       : `整个搭建大约需要 ${p.minutes} 分钟，不含故障测试。`,
   offer: (lab: string) => `不看讲义，你也能做出来吗？过几天试一试：quorate challenge ${lab}`,
-  givingUp: (p: Challenge) => `你还没有通过 ${subjectOf(p)} 的${kinds[p.kind]}挑战。重新开始会删除这一次的进度。`,
-  giveUpQuestion: (p: Challenge) =>
+  givingUp: (p: NamedChallenge) => `你还没有通过 ${subjectOf(p)} 的${kinds[p.kind]}挑战。重新开始会删除这一次的进度。`,
+  giveUpQuestion: (p: NamedChallenge) =>
     `你还没有通过 ${subjectOf(p)} 的${kinds[p.kind]}挑战。放弃之后，挑战中的进度将被删除。要放弃吗？`,
   resuming: '正在保存你的工作，并恢复挑战',
-  resumed: (p: Challenge) =>
+  resumed: (p: NamedChallenge) =>
     `你正在进行 ${subjectOf(p)} 的${kinds[p.kind]}挑战，状态与你离开时相同。如要重新开始：quorate challenge --again`,
-  paused: (p: Challenge & { command: string }) =>
+  paused: (p: NamedChallenge & { command: string }) =>
     `${subjectOf(p)} 的${kinds[p.kind]}挑战已保留。如要继续：quorate ${p.command}`,
   causeEndsPoints: 'Quorate 指出原因之后，这一次排障就不计分。你可以重新挑战，修复一个新的错误来得分。',
-  stepTitle: (step: HelpStep) => `帮助：${helpNames[step]}`,
+  stepTitle: (step: HelpKind) => `帮助：${helpNames[step]}`,
   lookOn: (nodes: string) => `请查看：${nodes}。`,
   failingCheck: (title: string) => `这项检查没有通过：${title}`,
   nothingToTell: '现在没有哪项检查有原因可以显示。',
@@ -55,9 +55,9 @@ export const challenge = {
   preparing: '正在保存你的工作，并为挑战准备控制节点',
   steps: { 'make-mistakes': '正在制造错误' },
   begun: {
-    build: (p: Challenge) =>
+    build: (p: NamedChallenge) =>
       `挑战已开始。请按任务单搭建 ${subjectOf(p)}。控制节点是全新的，各项取值也换了。所有检查和故障测试都通过，挑战才算通过。`,
-    repair: (p: Challenge) =>
+    repair: (p: NamedChallenge) =>
       `挑战已开始。控制节点上的 ${p.lab} 带有一个错误。请用系统自带的程序找出并修复这个错误。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
   },
   complaint: {
@@ -106,12 +106,12 @@ export const challenge = {
   inUi: {
     sheet: '任务单',
     result: '结果',
-    aside: (p: { kind: ChallengeKind; help: number }) =>
+    aside: (p: { kind: NamedChallenge['kind']; help: number }) =>
       `${kinds[p.kind]}挑战${p.help === 0 ? '' : `，已求助 ${p.help} 次`}`,
     concealed: '按 h 获得这项检查的帮助。',
     noHelp: '考试中不显示检查发现了什么。',
     nothingToTell: '现在没有哪项检查有原因可以显示。按 L 打开讲义。',
-    nextStep: (kind: Help['kind']) => `按 h 获得下一步帮助：${helpNames[kind]}。`,
+    nextStep: (kind: HelpKind) => `按 h 获得下一步帮助：${helpNames[kind]}。`,
     liveHidden: '实时视图会暴露错误所在，所以暂时隐藏。',
     experimentsLater: '修复错误之后才能运行故障测试。',
     readMore: '按 w 查看这一次的复盘。',
@@ -170,7 +170,7 @@ export const challengeErrors = {
     message: '控制节点上的挑战不属于当前的课程或进度。',
     fix: '请使用开始这项挑战时的课程，或者回到你自己的工作：quorate challenge end'
   }),
-  'challenge-not-begun': (p: Challenge) => ({
+  'challenge-not-begun': (p: NamedChallenge) => ({
     message: `你没有可以放弃的 ${subjectOf(p)} ${kinds[p.kind]}挑战。`,
     fix: '查看所有挑战：quorate challenge'
   }),

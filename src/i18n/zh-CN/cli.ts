@@ -1,4 +1,4 @@
-import type { ProofPart } from '../../authoring/proofs/part.ts'
+import type { ProofPart } from '../subjects/proofs.ts'
 import { reasonIn } from './lab.ts'
 
 const meant = (name: string | undefined): string => (name === undefined ? '' : `你是不是要找 ${name}？`)

@@ -8,7 +8,7 @@ import type {
   Referent,
   WordAdvice,
   YamlType
-} from '../../course/load/problem.ts'
+} from '../subjects/course-problem.ts'
 
 const types: Record<YamlType, string> = {
   text: '一段文字',

@@ -1,4 +1,6 @@
-import type { StartedAgain } from '../../base/job.ts'
+import { formatDelay } from '../delay.ts'
+import { plainMoment } from '../moment.ts'
+import type { StartedAgain } from '../subjects/controllers.ts'
 import type {
   Adjustment,
   AdjustmentMistake,
@@ -6,9 +8,7 @@ import type {
   FinalEvent,
   FindingCode,
   SubmissionFinding
-} from '../../grading/finding.ts'
-import { formatDelay } from '../delay.ts'
-import { plainMoment } from '../moment.ts'
+} from '../subjects/submission-finding.ts'
 
 const refusals: Record<Extract<SubmissionFinding, { code: 'refused' }>['why'], string> = {
   'too-big': '文件比任何提交都大',

@@ -1,4 +1,4 @@
-import type { CheckProblem } from '../../authoring/proofs/lesson/fault.ts'
+import type { CheckProblem } from '../subjects/proofs.ts'
 
 export const lessonRun = {
   question: '将新建三个控制节点来运行讲义，你自己的实验环境不受影响。继续吗？',

@@ -1,4 +1,4 @@
-import type { PictureNode } from '../../render/picture/state.ts'
+import type { SpokenNode } from '../subjects/work.ts'
 
 const spokenStates = {
   running: '正在运行',
@@ -29,7 +29,7 @@ export const picture = {
     cut: '网络被切成了两侧。',
     side: (p: { number: number | undefined; votes: number; total: number; hasQuorum: boolean }) =>
       `${p.number ? `第 ${p.number} 侧` : '集群'}有 ${p.total} 票中的 ${p.votes} 票，${p.hasQuorum ? '达到' : '未达到'}法定票数。`,
-    node: (p: PictureNode) =>
+    node: (p: SpokenNode) =>
       `节点 controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? '，持有 VIP' : ''}${p.isBeingFenced ? '，正被隔离' : ''}${p.hasDeadBmc ? '，BMC 有故障' : ''}。${p.database ? `该节点的数据库${spokenDatabases[p.database]}。` : ''}`
   }
 } as const

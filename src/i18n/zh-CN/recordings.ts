@@ -1,5 +1,4 @@
-import type { RecordingFault } from '../../authoring/proofs/recording/fault.ts'
-import type { StatusCounts } from '../../authoring/proofs/recording/status.ts'
+import type { RecordingFault, StatusCounts } from '../subjects/proofs.ts'
 
 export const recordings = {
   question: (count: number) => `需要录制 ${count} 个状态。为此会新建三个控制节点，你自己的实验环境不受影响。继续吗？`,

@@ -2,34 +2,9 @@
 
 import { stripControl } from '../../base/text/control.ts'
 import { type NodeName, nodeNames } from '../../base/topology.ts'
+import { type Damage, damageKinds } from '../../i18n/subjects/controllers.ts'
 import type { ProbeContext } from '../context.ts'
 import { inlineScript, quote } from '../shell.ts'
-
-/** A cause stands before its effects. */
-const damageKinds = [
-  'dpkg',
-  'packages',
-  'apt-source',
-  'target',
-  'masked',
-  'fstab',
-  'closed',
-  'address',
-  'host-name',
-  'hosts',
-  'keys',
-  'writable',
-  'tmp',
-  'login-shell',
-  'start-up'
-] as const
-
-export interface Damage {
-  readonly node: NodeName
-  readonly kind: (typeof damageKinds)[number]
-  /** The subjects are names or paths. They become part of the advice, so they have no special shell characters. */
-  readonly subjects: readonly string[]
-}
 
 export const buildDamageScript = ({ node, topology }: ProbeContext, packages: readonly string[]): string => {
   const lists = [[node], Object.values(topology.nodes[node]), nodeNames, packages]

@@ -1,6 +1,7 @@
 import { type NodeName, nodeNames } from '../../base/topology.ts'
 import { basePackages } from '../../engines/image/recipe.ts'
-import { buildDamageScript, type Damage, parseDamage } from '../../probes/live/damage.ts'
+import type { Damage } from '../../i18n/subjects/controllers.ts'
+import { buildDamageScript, parseDamage } from '../../probes/live/damage.ts'
 import { readLiveDrill } from '../../progress/store/drill.ts'
 import { getSlowness, type Testbed } from '../../progress/store/testbed.ts'
 

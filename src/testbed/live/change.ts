@@ -1,6 +1,6 @@
 import type { NodeAddresses, NodeName } from '../../base/topology.ts'
 import type { KnownState } from '../../engines/engine.ts'
-import type { Damage } from '../../probes/live/damage.ts'
+import type { Damage } from '../../i18n/subjects/controllers.ts'
 import type { Phrase } from '../../probes/live/live-system.ts'
 import type { LinkWord, Presence } from '../../probes/live/machine.ts'
 import type { SystemId } from '../../probes/live/systems.ts'

@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { type NodeName, nodeNames } from '../../base/topology.ts'
 import type { Channel } from '../../engines/engine.ts'
 import { basePackages } from '../../engines/image/recipe.ts'
+import type { Damage } from '../../i18n/subjects/controllers.ts'
 import type { ProbeContext } from '../../probes/context.ts'
-import { buildDamageScript, type Damage, parseDamage } from '../../probes/live/damage.ts'
+import { buildDamageScript, parseDamage } from '../../probes/live/damage.ts'
 import type { LiveEvent } from './change.ts'
 
 /** The watch turns damage to the base systems into events. It looks only on request, because a look is costly. */

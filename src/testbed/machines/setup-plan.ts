@@ -1,7 +1,7 @@
 import type { Cost } from '../../engines/definition.ts'
 import type { DoctorFinding } from '../../engines/engine.ts'
 import { type EngineKind, engines } from '../../engines/engines.ts'
-import type { Damage } from '../../probes/live/damage.ts'
+import type { Damage } from '../../i18n/subjects/controllers.ts'
 import type { LostTestbed } from './lost.ts'
 import type { StatusDocument } from './status.ts'
 

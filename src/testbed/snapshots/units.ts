@@ -1,7 +1,8 @@
 // This module starts the services that ran when the controllers were saved, and that their boot does not start.
 
-import type { Job, StartedAgain } from '../../base/job.ts'
+import type { Job } from '../../base/job.ts'
 import type { NodeName } from '../../base/topology.ts'
+import type { StartedAgain } from '../../i18n/subjects/controllers.ts'
 import { getSlowness, type Testbed } from '../../progress/store/testbed.ts'
 import { parseWorkspaceId } from '../../progress/store/workspace-id.ts'
 

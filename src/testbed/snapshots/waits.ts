@@ -1,9 +1,10 @@
 // This module names the controllers that hold up a start, and the reasons.
 
 import { environmentError, getMessage, QuorateError } from '../../base/errors.ts'
-import type { Job, ProgressEvent, Wait } from '../../base/job.ts'
+import type { Job, ProgressEvent } from '../../base/job.ts'
 import { stripControl } from '../../base/text/control.ts'
 import type { NodeName } from '../../base/topology.ts'
+import type { Wait } from '../../i18n/subjects/controllers.ts'
 import { listAllSnapshots } from '../../progress/store/manifest.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
 import { hasBooted, type Vitals } from '../inspect/vitals.ts'

@@ -1,4 +1,5 @@
 import type { NodeName } from '../../../base/topology.ts'
+import type { CheckProblem } from '../../../i18n/subjects/proofs.ts'
 
 export interface StepProblem {
   readonly kind:
@@ -12,14 +13,6 @@ export interface StepProblem {
     | 'not-allowed'
   readonly node?: NodeName
   /** This text is the end of the output, without control characters. */
-  readonly output: string
-}
-
-/** A check is wrong at the end of a page. A `complaint` blames a file or setting that the lesson has asked for. */
-export interface CheckProblem {
-  readonly kind: 'check' | 'complaint'
-  readonly check: string
-  readonly page: string
   readonly output: string
 }
 

@@ -7,9 +7,9 @@ import { type CourseLab, isExperiment } from '../../../course/course.ts'
 import { fillGaps } from '../../../course/lesson/gaps.ts'
 import type { Page } from '../../../course/lesson/lesson-steps.ts'
 import { fillPlaceholders, type Values } from '../../../course/variables.ts'
+import type { CheckProblem } from '../../../i18n/subjects/proofs.ts'
 import type { JournalLine } from '../../../progress/journal/journal-line.ts'
 import { getCheckName } from '../proofs.ts'
-import type { CheckProblem } from './fault.ts'
 
 /**
  * Lists the evidence against something that the lesson has asked for. A wrong line that a package has written does not

@@ -1,19 +1,18 @@
 import type { Course, CourseLab } from '../../../course/course.ts'
 import { listDrillLabs } from '../../../course/drills/drills.ts'
 import { getDrillRecordingsFolder, listRecordingNames, readRecording } from '../../../course/recordings.ts'
+import type { RecordingFault } from '../../../i18n/subjects/proofs.ts'
 import { summarizeEndChecks } from '../../../testbed/drills/health.ts'
 import { runProbes } from '../../../testbed/inspect/facts-reader.ts'
 import { checkLabs } from '../check-state.ts'
 import { type DrillProof, judgeRehearsal, nameRehearsal, type Rehearsal } from '../prove-drills.ts'
 import { getMainRelease } from '../states.ts'
-import type { RecordingFault } from './fault.ts'
-import { makeStaleFault } from './fault.ts'
 import { type RecordingTimes, type RehearsalRecording, rehearsalRecordingSchema } from './format.ts'
 import { listRehearsalInputs } from './inputs.ts'
 import { answerFromRecording, restoreRecordedChecks } from './outputs.ts'
 import { hasSolvedPassed, restoreSetting } from './replay-lab.ts'
 import { findChanges } from './stamps.ts'
-import { isReplayed, type RecordingStatus, rateRecording } from './status.ts'
+import { isReplayed, makeStaleFault, type RecordingStatus, rateRecording } from './status.ts'
 
 export type DrillReplay = DrillProof & {
   readonly unrecorded?: RecordingFault

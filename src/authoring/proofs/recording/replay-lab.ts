@@ -15,6 +15,7 @@ import {
 } from '../../../course/recordings.ts'
 import { drawValues, type Values } from '../../../course/variables.ts'
 import type { Locale } from '../../../i18n/messages.ts'
+import type { RecordingFault } from '../../../i18n/subjects/proofs.ts'
 import { runProbes } from '../../../testbed/inspect/facts-reader.ts'
 import { addDifferences, checkLab, type Setting } from '../check-state.ts'
 import { type Checked, judgeLab, type LabProof } from '../proofs.ts'
@@ -22,13 +23,11 @@ import { listRecordableStates, type State, selectStateExperiments } from '../sta
 import { nameChangedChecks } from './changed-checks.ts'
 import { hashDescription, hashDetails, hashSystems } from './digests.ts'
 import { getExperiments, replayExperiment } from './experiments.ts'
-import type { RecordingFault } from './fault.ts'
-import { makeStaleFault } from './fault.ts'
 import { type LabRecording, labRecordingSchema, type ProofRecording, type RecordingTimes } from './format.ts'
 import { getExperimentInput, listStateInputs } from './inputs.ts'
 import { answerFromRecording, restoreRecordedChecks } from './outputs.ts'
 import { findChanges } from './stamps.ts'
-import { type Changes, isReplayed, type RecordingStatus, rateRecording } from './status.ts'
+import { type Changes, isReplayed, makeStaleFault, type RecordingStatus, rateRecording } from './status.ts'
 
 /** Restores the values and addresses of the testbed on which a recording was made. */
 export const restoreSetting = (course: Course, { seed, prefix }: ProofRecording, locale: Locale): Setting => {

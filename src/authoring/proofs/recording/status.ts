@@ -1,3 +1,5 @@
+import type { RecordingFault, StatusCounts } from '../../../i18n/subjects/proofs.ts'
+
 /** This map has a recording's differences from today's course. `evidence` is output that the recording lacks. */
 export type Changes = Map<string, 'own' | 'below' | 'evidence'>
 
@@ -32,14 +34,6 @@ export const rateRecording = (changes: Changes, holds: boolean, hasSolvedPassed:
   return kinds.has('below') && !hasSolvedPassed ? 'awaits-solved' : 'carried'
 }
 
-export interface StatusCounts {
-  readonly fresh: number
-  /** These recordings also count as fresh. */
-  readonly oldExplanations: number
-  readonly carried: number
-  readonly stale: number
-}
-
 export const countStatuses = (statuses: readonly RecordingStatus[]): StatusCounts => {
   const count = (...wanted: readonly RecordingStatus[]): number =>
     statuses.filter((status) => wanted.includes(status)).length
@@ -50,3 +44,9 @@ export const countStatuses = (statuses: readonly RecordingStatus[]): StatusCount
     stale: count('stale', 'awaits-solved')
   }
 }
+
+export const makeStaleFault = (status: RecordingStatus, changes: Changes): RecordingFault => ({
+  kind: 'stale',
+  changed: listChangedScripts(changes),
+  ...(status === 'awaits-solved' && { awaitsSolved: true })
+})
