@@ -133,9 +133,9 @@ export const bundle = (entry, folder) =>
     define: { 'process.env.NODE_ENV': '"production"' },
     banner: { js: commonJsNames },
     plugins: [yogaPlugin, widthPlugin, rowCachePlugin, builtinPlugin, zodPlugin, encodingPlugin],
-    // The bundle leaves out native code, which ssh2 does not need, and an optional package of Ink that is not
-    // installed.
-    external: ['@lydell/node-pty', '*.node', 'cpu-features', 'react-devtools-core']
+    // The bundle leaves out native code, which ssh2 does not need, an optional package of Ink that is not installed,
+    // and the package with which marked-terminal would draw images.
+    external: ['@lydell/node-pty', '*.node', 'cpu-features', 'react-devtools-core', 'terminal-image']
   })
 
 const forBrowsers = /** @type {const} */ ({

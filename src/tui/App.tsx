@@ -14,9 +14,6 @@ import type { Home } from '../progress/store/home.ts'
 import { findHolder } from '../progress/store/lock.ts'
 import { listWholeCourse } from '../progress/study/overview.ts'
 import { findClosureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../progress/study/study.ts'
-import { loadHighlight } from '../render/markdown/code-colors.ts'
-import type { Highlight } from '../render/markdown/piece.ts'
-import type { Paint } from '../render/terminal/paint.ts'
 import { requireChallengeLab } from '../testbed/challenge/refusal.ts'
 import type { ChangeRequest } from '../testbed/rollback/plan.ts'
 import { collectPlaces, createAppState, reduceApp, restoreLeftLabs } from './app-state.ts'
@@ -94,7 +91,6 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const askedDrill = useRef(start.drills)
   const warnedAt = useRef(Number.NEGATIVE_INFINITY)
   const loaded = useLabModule(services, language.messages)
-  const highlight = useHighlight(paint, loaded !== undefined)
   const { messages } = language
   const lab = study.course.labs.find(({ id }) => id === state.lab?.id)
   const listed = useMemo(() => listWholeCourse(study), [study])
@@ -270,7 +266,6 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       size,
       study,
       exam,
-      highlight,
       keyTarget,
       overlay,
       setOverlay,
@@ -287,7 +282,6 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       size,
       study,
       exam,
-      highlight,
       keyTarget,
       overlay,
       showText,
@@ -446,12 +440,3 @@ const useJournalChanges = ({ journal }: Home, onChange: () => void): void =>
     watchFile(journal, { interval: 2000, persistent: false }, onChange)
     return () => unwatchFile(journal, onChange)
   }, [journal, onChange])
-
-/** Loads the highlighter of code, which is large, once the rest of the UI is there. Until then code has no colours. */
-const useHighlight = (paint: Paint, isUiLoaded: boolean): Highlight | undefined => {
-  const [highlight, setHighlight] = useState<Highlight>()
-  useEffect(() => {
-    if (isUiLoaded) void loadHighlight(paint).then((loaded) => setHighlight(() => loaded))
-  }, [paint, isUiLoaded])
-  return highlight
-}

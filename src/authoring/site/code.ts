@@ -3,9 +3,10 @@
 import { type CodeKind, gapMark, parseCodeInfo } from '../../base/text/code-kind.ts'
 import { fillGaps, gap } from '../../course/lesson/gaps.ts'
 import type { Messages } from '../../i18n/messages.ts'
+import { colorCode } from '../../render/code-colors.ts'
 import { html, type Markup } from '../../render/html/markup.ts'
-import { highlight } from '../../render/markdown/highlight.ts'
 import { measureWidth, splitCells } from '../../render/terminal/cells.ts'
+import { highlightForPage } from './highlight.ts'
 import { removeSampleSigns, sampleEnd, sampleStart } from './samples.ts'
 
 /** These private characters enclose the answer of a gap on its way through the highlighter. */
@@ -22,9 +23,9 @@ const renderDiagram = (text: string): Markup => {
 }
 
 /** A sample or an answer may reach over several colours, so each piece gets elements of its own. */
-const colourCode = (code: string, kind: CodeKind): readonly Markup[] => {
+const renderColoredCode = (code: string, kind: CodeKind): readonly Markup[] => {
   let [isSample, isAnswer] = [false, false]
-  return highlight(code, kind, []).flatMap(({ text, tones: [tone] }) =>
+  return colorCode(code, kind, [], highlightForPage).flatMap(({ text, tones: [tone] }) =>
     text.split(/([\ue000-\ue003]|(?<!_)____(?!_))/).flatMap((part) => {
       if (part === sampleStart || part === sampleEnd) isSample = part === sampleStart
       else if (part === answerStart || part === answerEnd) isAnswer = part === answerStart
@@ -55,7 +56,7 @@ export const renderCode = (code: string, info: string, id: string, hasAnswers: b
   const renderContent = (): Markup => {
     if (isLeftOut) return html`<p class="left-out">${words.leftOutBlock}</p>`
     if (kind === 'diagram') return renderDiagram(fillGaps(shown))
-    return html`<pre class="${kind}${isHint && ' hint'}">${colourCode(shown.replace(gap, `${answerStart}$1${answerEnd}`), kind)}</pre>`
+    return html`<pre class="${kind}${isHint && ' hint'}">${renderColoredCode(shown.replace(gap, `${answerStart}$1${answerEnd}`), kind)}</pre>`
   }
   return html`<figure id="${id}"><figcaption>${caption}</figcaption>${renderContent()}</figure>`
 }

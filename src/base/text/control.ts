@@ -27,6 +27,9 @@ export const stripControl = (text: string): string => {
   return /[\u200c\u200d]/.test(stripped) ? stripped.replace(strayJoiners, '') : stripped
 }
 
+/** Removes control characters except line feeds and tabs. */
+export const removeControls = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, '')
+
 /** A terminal acts on these characters. A check may expect a line end, a tab or a zero byte, so those stay. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is looked for
 const commands = /[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]/g

@@ -18,7 +18,6 @@ import { fillPlaceholders, maskValues } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { addToReading, loadReading } from '../../progress/store/reading.ts'
 import { requireCourseLab, requireLabToWorkOn, type Study } from '../../progress/study/study.ts'
-import { loadHighlight } from '../../render/markdown/code-colors.ts'
 import { wrapText } from '../../render/terminal/wrap.ts'
 import { offerHelp, requireHelp } from '../../testbed/actions/help.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -79,13 +78,10 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   } else if (html !== undefined) {
     context.print(context.messages.grade.written({ file: html }))
   } else if (process.stdout.isTTY) {
-    const [{ renderMarkdown }, highlight] = await Promise.all([
-      import('../../render/markdown/render.ts'),
-      loadHighlight(paint)
-    ])
+    const { renderMarkdown } = await import('../../render/markdown/render.ts')
     // The pager would hide a message that was printed earlier.
     const warning = problem === undefined ? [] : [...wrapText(problem, columns).map((row) => paint('warning', row)), '']
-    const rows = renderMarkdown(markdown, { columns, paint, highlight, longCode: 'whole' })
+    const rows = renderMarkdown(markdown, { columns, paint, longCode: 'whole' })
     await printPaged(context, [...warning, ...rows].join('\n'))
   } else {
     context.print((handout ? markdown : withOwnCommands(markdown)).trimEnd())

@@ -1,11 +1,14 @@
+// This module places the blocks of Markdown in rows of a terminal, so that the UI knows where each block stands.
+
 import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { type CodeKind, parseCodeInfo } from '../../base/text/code-kind.ts'
+import { removeControls } from '../../base/text/control.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
+import { colorCode, type Piece } from '../code-colors.ts'
 import { cutText, measureWidth } from '../terminal/cells.ts'
 import { type Paint, type Tone, toAscii } from '../terminal/paint.ts'
 import { type CodeBlock, getRowText, paintRow, type Span, type StyledRow, wrapSpans } from '../terminal/wrap.ts'
-import { narrowTokens, removeControls, renderSpans } from './inline.ts'
-import type { Highlight, Piece } from './piece.ts'
+import { highlightForTerminal, styleBlock, styleInline } from './styled-text.ts'
 import { layOutAsList, layOutTable } from './table.ts'
 
 /** Markdown is laid out on such a page. */
@@ -15,8 +18,6 @@ export interface MarkdownPage {
   readonly paint: Paint
   /** A screen reader gets these words around blocks, instead of lines and indentation. */
   readonly spoken?: SpokenMarks | undefined
-  /** Highlights code, once it is loaded. */
-  readonly highlight?: Highlight | undefined
   /** `marked` shows where a long line of code is cut. `whole` lets the terminal wrap it, so it is copied right. */
   readonly longCode?: 'marked' | 'whole'
 }
@@ -42,9 +43,7 @@ export const renderMarkdown = (markdown: string, page: MarkdownPage): readonly s
 
 /** Lays out one paragraph. A beginning such as `1.` or `#` has no special meaning in it. */
 export const renderInline = (markdown: string, page: MarkdownPage): readonly string[] =>
-  prose(renderSpans(Lexer.lexInline(textFor(markdown, page)), page.paint.links), page).map((row) =>
-    paintRow(row, page.paint)
-  )
+  prose(styleInline(Lexer.lexInline(textFor(markdown, page)), page.paint), page).map((row) => paintRow(row, page.paint))
 
 /** Adapts the commands in a text to this terminal, and removes the characters that the terminal cannot show. */
 const textFor = (markdown: string, { paint }: MarkdownPage): string => {
@@ -75,7 +74,8 @@ export const renderDocument = (
 
 /** Stacks blocks, with an empty row between them except in a tight list. */
 const blocks = (tokens: readonly Token[], page: MarkdownPage, isTight = false): StyledRow[] =>
-  narrowTokens(tokens)
+  // No extension of marked adds other tokens.
+  (tokens as readonly MarkedToken[])
     .map((token) => block(token, page))
     .filter((rows) => rows.length > 0)
     .flatMap((rows, index) => (index > 0 && !isTight ? [[], ...rows] : rows))
@@ -83,11 +83,11 @@ const blocks = (tokens: readonly Token[], page: MarkdownPage, isTight = false): 
 const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
   switch (token.type) {
     case 'heading':
-      return heading(token, page)
+      return prose([{ text: page.spoken?.heading ?? '', tones: [] }, ...styleBlock(token, page.paint)], page)
     case 'paragraph':
-      return prose(renderSpans(token.tokens, page.paint.links), page)
+      return prose(styleBlock(token, page.paint), page)
     case 'text':
-      return prose(renderSpans([token], page.paint.links), page)
+      return prose(styleInline([token], page.paint), page)
     case 'list':
       return list(token, page)
     case 'code':
@@ -98,9 +98,7 @@ const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
       return beside(bar, bar, page, (inner) => blocks(token.tokens, inner))
     }
     case 'table': {
-      const cells = [token.header, ...token.rows].map((row) =>
-        row.map((cell) => renderSpans(cell.tokens, page.paint.links))
-      )
+      const cells = [token.header, ...token.rows].map((row) => row.map((cell) => styleInline(cell.tokens, page.paint)))
       return page.spoken === undefined
         ? layOutTable(cells, page.columns, lineOf(page))
         : layOutAsList(cells, page.columns)
@@ -108,8 +106,7 @@ const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
     case 'hr':
       return page.spoken === undefined ? [rule(page)] : []
     case 'html':
-      // Comments are for authors.
-      return token.text.trim().startsWith('<!--') ? [] : prose([{ text: token.text.trim(), tones: ['quiet'] }], page)
+      return prose(styleBlock(token, page.paint), page).filter((row) => row.length > 0)
     default:
       return []
   }
@@ -117,13 +114,6 @@ const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
 
 const prose = (spans: readonly Span[], { columns }: MarkdownPage): StyledRow[] =>
   wrapSpans(spans, Math.min(columns, readingWidth))
-
-const heading = ({ depth, tokens }: Tokens.Heading, page: MarkdownPage): StyledRow[] => {
-  // Without colours, only the `#` distinguishes a heading from a paragraph.
-  const sign = page.paint.color ? '' : `${'#'.repeat(depth)} `
-  const mark: Span = { text: page.spoken?.heading ?? sign, tones: [] }
-  return prose([mark, ...renderSpans(tokens, page.paint.links, depth < 3 ? ['strong', 'accent'] : ['strong'])], page)
-}
 
 const list = ({ items, ordered, start, loose }: Tokens.List, page: MarkdownPage): StyledRow[] => {
   const first = typeof start === 'number' ? start : 1
@@ -161,7 +151,10 @@ const styles: Readonly<Record<CodeKind, CodeStyle>> = {
 const code = (block: CodeBlock, page: MarkdownPage): StyledRow[] => {
   const { tones, lines } = block.kind === undefined ? typedStyle : styles[block.kind]
   const text = block.text.split('\n').map(withoutTabs).join('\n')
-  const pieces = page.highlight?.(text, block.kind, tones) ?? [{ text, tones }]
+  const pieces =
+    page.paint.color && page.spoken === undefined
+      ? colorCode(text, block.kind, tones, highlightForTerminal)
+      : [{ text, tones }]
   const rows = linesOf(pieces)
     .flatMap((line) => codeRows(line, page))
     .map((row): StyledRow => row.map((piece) => ({ ...piece, code: block })))

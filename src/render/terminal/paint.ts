@@ -32,6 +32,8 @@ const onDark = {
   found: 'inverse'
 } as const satisfies Record<Tone, string>
 
+export const isTone = (name: string): name is Tone => Object.hasOwn(onDark, name)
+
 /** In most palettes, yellow and cyan are illegible on white, and blue is illegible on black. */
 const formats = {
   dark: onDark,

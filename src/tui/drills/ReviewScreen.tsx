@@ -53,7 +53,7 @@ interface ReviewScreenProps {
 }
 
 export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: ReviewScreenProps): ReactElement => {
-  const { home, paint, language, size, study, highlight, sayProblem } = useUi()
+  const { home, paint, language, size, study, sayProblem } = useUi()
   const { locale, messages } = language
   const { columns } = size
   const [review, setReview] = useState<Review>()
@@ -65,9 +65,9 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
       .then(setReview, sayProblem)
   }, [home, recording, drills, study, locale, sayProblem])
   const rows = useMemo(() => {
-    const page = paint.spoken ? { columns, paint, spoken: language.messages.tui.spoken } : { columns, paint, highlight }
+    const page = paint.spoken ? { columns, paint, spoken: language.messages.tui.spoken } : { columns, paint }
     return review === undefined ? [] : layOutDrillReview(review, language, page)
-  }, [review, language, columns, paint, highlight])
+  }, [review, language, columns, paint])
   const said = drawNotice({ text: notice ?? '', tone: 'accent' }, columns, paint)
   const room = size.rows - 3 - said.length
   const limit = Math.max(0, rows.length - room)

@@ -10,7 +10,6 @@ import type { Home } from '../../progress/store/home.ts'
 import type { Places } from '../../progress/store/places.ts'
 import type { ExamState } from '../../progress/study/schedule.ts'
 import type { Study } from '../../progress/study/study.ts'
-import type { Highlight } from '../../render/markdown/piece.ts'
 import type { Paint } from '../../render/terminal/paint.ts'
 import type { ChallengePlan } from '../../testbed/challenge/plan.ts'
 import type { BeginOptions } from '../../testbed/drills/begin.ts'
@@ -163,8 +162,6 @@ export interface Ui extends UiServices {
   readonly study: Study
   /** This exam is open or runs. Its state changes once a minute. */
   readonly exam: ExamState | undefined
-  /** This function colours code, once it is loaded. */
-  readonly highlight: Highlight | undefined
   readonly keyTarget: RefObject<KeyTarget>
   readonly overlay: Overlay | undefined
   readonly setOverlay: (overlay: Overlay | undefined) => void

@@ -23,7 +23,7 @@ export const ProductionPage = (): ReactElement => {
     )
   }, [course, locale, sayProblem])
   const rows = useMemo(
-    () => renderMarkdown(text, makeUiPage(Math.min(size.columns, maxColumns), paint, messages, undefined)),
+    () => renderMarkdown(text, makeUiPage(Math.min(size.columns, maxColumns), paint, messages)),
     [text, size.columns, paint, messages]
   )
   const room = size.rows - 1

@@ -10,7 +10,6 @@ import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { fillPlaceholders as fillIn, type Values } from '../../course/variables.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
-import type { Highlight } from '../../render/markdown/piece.ts'
 import { type MarkdownPage, renderMarkdown } from '../../render/markdown/render.ts'
 import type { Paint } from '../../render/terminal/paint.ts'
 import { paintRow, wrapSpans, wrapText } from '../../render/terminal/wrap.ts'
@@ -19,13 +18,8 @@ import type { Entry } from './checklist.ts'
 import type { RunningExperiment } from './experiment.ts'
 
 /** Sets up how Markdown is rendered. A screen reader gets words in place of colours and indents. */
-export const makeUiPage = (
-  columns: number,
-  paint: Paint,
-  { tui }: Messages,
-  highlight: Highlight | undefined
-): MarkdownPage =>
-  paint.spoken ? { columns, paint, spoken: tui.spoken } : { columns, paint, highlight, longCode: 'marked' }
+export const makeUiPage = (columns: number, paint: Paint, { tui }: Messages): MarkdownPage =>
+  paint.spoken ? { columns, paint, spoken: tui.spoken } : { columns, paint, longCode: 'marked' }
 
 /** Puts a title above some rows. Without rows, the title is left out. */
 const titled = (title: string, rows: readonly string[], { paint }: MarkdownPage): readonly string[] =>

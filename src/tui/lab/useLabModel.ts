@@ -92,7 +92,7 @@ export interface LabModel extends LabData {
 /** Works out what the panes show from what is known of the lab. */
 export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const { lab, state, lesson, checks, remarks, experiments, opened, challenge, commandLog } = data
-  const { paint, language, size, study, highlight } = useUi()
+  const { paint, language, size, study } = useUi()
   const { locale, messages } = language
   const { values } = study
   const layoutWith = (hasShell: boolean, panes = state.panes): LabLayout =>
@@ -101,7 +101,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const lessonArea = (of: LabLayout) => layOutPanes(of).find(({ pane }) => pane === 'lesson')
   const { columns, rows: height } = lessonArea(layout) ?? size
 
-  const page = useMemo(() => makeUiPage(columns, paint, messages, highlight), [columns, paint, messages, highlight])
+  const page = useMemo(() => makeUiPage(columns, paint, messages), [columns, paint, messages])
   const progress = study.progress.get(lab.id)
   const { choice, written, sections, watched, runs } = useSections(lab, lesson, commandLog, data.reading)
   const at = Math.min(state.section, sections.length - 1)

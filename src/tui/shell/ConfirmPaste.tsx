@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react'
 import { hasGap } from '../../base/text/code-kind.ts'
+import { removeControls } from '../../base/text/control.ts'
 import type { NodeName } from '../../base/topology.ts'
-import { removeControls } from '../../render/markdown/inline.ts'
 import { cutText, fitText } from '../../render/terminal/cells.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'

@@ -72,7 +72,7 @@ describe('what is known of a check', () => {
         (...given) => {
           const [seen, title, columns, locale] = given
           const language = locale === 'en' ? english : chinese
-          const page = makeUiPage(columns, drawn, language.messages, undefined)
+          const page = makeUiPage(columns, drawn, language.messages)
           const rows = drawCheck(entryOf(check, title, resultWith(seen)), () => '', values, language, page)
           for (const row of rows) expect(measureWidth(row)).toBeLessThanOrEqual(columns)
           const whole = solid(rows.map((row) => stripVTControlCharacters(row).replace(/^ +\| /, '')).join(''))
@@ -90,7 +90,7 @@ describe('what is known of a check', () => {
   it('fits also while it was not looked at, and as an experiment under way', () => {
     for (const language of [english, chinese]) {
       for (let columns = 30; columns < 100; columns += 1) {
-        const page = makeUiPage(columns, drawn, language.messages, undefined)
+        const page = makeUiPage(columns, drawn, language.messages)
         const running = { check: experiment, now: experiment, begun: 1, sentences: {}, elapsed: 0, isStopping: false }
         const pages = [
           drawCheck(entryOf(check, 'x'), () => '', values, language, page),
@@ -106,7 +106,7 @@ describe('what is known of a check', () => {
     const running = { check: experiment, now: experiment, begun: 2, sentences: {}, elapsed: 0, isStopping: false }
     const entry = entryOf(experiment, 'It comes back')
     const rowsFor = (paint: typeof drawn, language: Language): readonly string[] =>
-      drawCheck(entry, () => '', values, language, makeUiPage(80, paint, language.messages, undefined), running)
+      drawCheck(entry, () => '', values, language, makeUiPage(80, paint, language.messages), running)
     expect(rowsFor(drawn, english)).toEqual(expect.arrayContaining(['✔ one of 3 is killed', '› it runs again']))
     expect(rowsFor(spoken, english)).toEqual(
       expect.arrayContaining(['one of 3 is killed, done', 'it runs again, running'])
@@ -116,7 +116,7 @@ describe('what is known of a check', () => {
   it('shows the steps of the experiment that runs first, where the asked one needs another', () => {
     const asked = { ...experiment, id: 'again', title: { en: 'It comes back twice', 'zh-CN': '两次恢复' } }
     const running = { check: asked, now: experiment, begun: 1, sentences: {}, elapsed: 0, isStopping: false }
-    const page = makeUiPage(80, drawn, en, undefined)
+    const page = makeUiPage(80, drawn, en)
     const rows = drawCheck(entryOf(asked, 'It comes back twice'), () => '', values, english, page, running)
     expect(rows).toEqual(expect.arrayContaining(['› one of 3 is killed', '· it runs again']))
     expect(rows.join('\n')).toContain('First, because it needs this: It comes back')
@@ -124,12 +124,12 @@ describe('what is known of a check', () => {
 
   it('lists equal steps for the three controllers once, with their number', () => {
     const thrice = { ...experiment, experiment: [1, 2, 3].flatMap(() => experiment.experiment) }
-    const rows = drawCheck(entryOf(thrice, 'It'), () => '', values, english, makeUiPage(80, drawn, en, undefined))
+    const rows = drawCheck(entryOf(thrice, 'It'), () => '', values, english, makeUiPage(80, drawn, en))
     expect(rows.filter((row) => row.includes('killed'))).toEqual(['· one of 3 is killed (3 times)'])
   })
 
   it('says when an experiment passed that was not run since', () => {
-    const page = makeUiPage(80, drawn, en, undefined)
+    const page = makeUiPage(80, drawn, en)
     const entry: Entry = { ...entryOf(experiment, 'It'), outcome: 'pass', passedAt: '2026-12-24T18:04:00' }
     const rows = drawCheck(entry, () => '', values, english, page)
     expect(rows).toContain('✔ passed, last on Dec 24, 2026, 6:04 PM')

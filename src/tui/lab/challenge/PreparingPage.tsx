@@ -30,7 +30,7 @@ export const PreparingPage = ({ plan, work, solving, onStop, ...scrolling }: Pre
   const { panes } = makeLabState(toLabToOpen(plan.shownLab, paint))
   const [{ columns } = size] = layOutPanes(layOutLab(size, 1, panes, { isLinear: paint.spoken, hasShell: false }))
   const rows = useMemo(
-    () => renderMarkdown(sheet, makeUiPage(columns, paint, messages, undefined)),
+    () => renderMarkdown(sheet, makeUiPage(columns, paint, messages)),
     [sheet, columns, paint, messages]
   )
   // A screen reader would read the time out each second.

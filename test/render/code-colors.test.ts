@@ -1,18 +1,30 @@
 import * as fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
-import { type CodeKind, codeKinds } from '../../../src/base/text/code-kind.ts'
-import { loadHighlight } from '../../../src/render/markdown/code-colors.ts'
-import { renderMarkdown } from '../../../src/render/markdown/render.ts'
-import { createPaint } from '../../../src/render/terminal/paint.ts'
-import { mixedText } from '../terminal/text.ts'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { highlightForPage } from '../../src/authoring/site/highlight.ts'
+import { type CodeKind, codeKinds } from '../../src/base/text/code-kind.ts'
+import { removeControls } from '../../src/base/text/control.ts'
+import { colorCode } from '../../src/render/code-colors.ts'
+import { renderMarkdown } from '../../src/render/markdown/render.ts'
+import { highlightForTerminal } from '../../src/render/markdown/styled-text.ts'
+import { createPaint, type Tone } from '../../src/render/terminal/paint.ts'
+import { mixedText } from './terminal/text.ts'
 
 const inColor = createPaint(true, true)
-const highlight = (await loadHighlight(inColor))!
 
-const tonesOf = (code: string, kind: CodeKind | undefined) =>
-  highlight(code, kind, ['accent']).map(({ text, tones }) => [text, tones[0]])
+// marked-terminal colours code only if the terminal shows colours.
+beforeEach(() => void vi.stubEnv('FORCE_COLOR', '1'))
 
-describe('colours of code', () => {
+const highlighters = [
+  ['in a terminal', highlightForTerminal],
+  ['on a web page', highlightForPage]
+] as const
+
+describe.each(highlighters)('colours of code %s', (_, highlighter) => {
+  const highlight = (code: string, kind: CodeKind | undefined, plain: readonly Tone[]) =>
+    colorCode(code, kind, plain, highlighter)
+  const tonesOf = (code: string, kind: CodeKind | undefined) =>
+    highlight(code, kind, ['accent']).map(({ text, tones }) => [text, tones[0]])
+
   it('tell what is typed apart from its comments, its texts and what the shell itself reads', () => {
     for (const kind of ['sh', 'host'] as const) {
       expect(tonesOf('for node in a b; do\n  echo "$node is $(hostname)" # TODO: a\ndone', kind)).toEqual([
@@ -87,11 +99,6 @@ describe('colours of code', () => {
     const code = `[a]\n${'a'.repeat(1_000_000)}`
     expect(highlight(code, 'file', [])).toEqual([{ text: code, tones: [] }])
   })
-
-  it('are not loaded where none show, or where somebody listens', async () => {
-    expect(await loadHighlight(createPaint(false, true))).toBeUndefined()
-    expect(await loadHighlight(createPaint(true, true, { spoken: true }))).toBeUndefined()
-  })
 })
 
 /** Text with the syntax of the languages, and with pieces of terminal sequences, HTML and control characters. */
@@ -117,10 +124,10 @@ const codeText = fc
   .map((parts) => parts.join(''))
 
 describe('whatever the code', () => {
-  it('comes out as it went in', async () => {
+  it.each(highlighters)('comes out as it went in %s', async (_, highlighter) => {
     await fc.assert(
-      fc.property(codeText, fc.constantFrom(undefined, ...codeKinds), (code, kind) => {
-        const pieces = highlight(code, kind, [])
+      fc.property(codeText.map(removeControls), fc.constantFrom(undefined, ...codeKinds), (code, kind) => {
+        const pieces = colorCode(code, kind, [], highlighter)
         expect(pieces.map(({ text }) => text).join('')).toBe(code)
       }),
       { numRuns: 2000 }
@@ -133,10 +140,11 @@ describe('whatever the code', () => {
     await fc.assert(
       fc.property(codeText, fc.constantFrom(...codeKinds), fc.integer({ min: 8, max: 100 }), (code, kind, columns) => {
         const markdown = `~~~${kind}\n${code}\n~~~`
-        const rows = renderMarkdown(markdown, { columns, paint: inColor, highlight }).map((row) =>
-          row.replace(ours, '')
-        )
-        expect(rows).toEqual(renderMarkdown(markdown, { columns, paint: inColor }).map((row) => row.replace(ours, '')))
+        const rows = renderMarkdown(markdown, { columns, paint: inColor }).map((row) => row.replace(ours, ''))
+        const withoutColors = renderMarkdown(markdown, { columns, paint: createPaint(false, true) })
+        // Without colours, lines stand around the commands.
+        const isNoLine = (row: string) => !/^─+$/.test(row)
+        expect(rows.filter(isNoLine)).toEqual(withoutColors.filter(isNoLine))
         expect(rows.join('')).not.toMatch(/\p{Cc}/u)
       }),
       { numRuns: 1000 }
