@@ -93,6 +93,8 @@ const refusals = ['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDIR', 'EN
  */
 export const toQuorateError = (error: unknown, state: string): QuorateError => {
   if (error instanceof QuorateError) return error
+  // `using` wraps the error of a disposal that has failed after another error.
+  if (error instanceof SuppressedError) return toQuorateError(error.error, state)
   // Node reports a folder as missing (ENOENT) if its parent folder cannot be written.
   if (isSystemError(error) && (refusals.includes(error.code) || error.syscall === 'mkdir')) {
     const { path, message: detail } = error

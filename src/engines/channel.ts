@@ -65,6 +65,6 @@ export const openChannelOver = (shell: PlainShell): Channel => {
 
   return {
     ask: (script, limits) => inTurn(ask, script, limits),
-    close
+    [Symbol.dispose]: close
   }
 }

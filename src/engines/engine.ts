@@ -62,10 +62,9 @@ export type ChannelAnswer =
  * A channel is a shell without a terminal that stays open on a controller. Its scripts run one after another.
  * A script in a channel takes a few milliseconds, but a new shell takes fifty.
  */
-export interface Channel {
+export interface Channel extends Disposable {
   /** Runs a POSIX shell script. @returns its standard output, cut off at the limit of bytes */
   ask(script: string, limits: { readonly milliseconds: number; readonly bytes: number }): Promise<ChannelAnswer>
-  close(): void
 }
 
 /** A `Shell` is a login shell with a terminal on a controller. */
@@ -82,7 +81,7 @@ export interface Shell {
 }
 
 /** This interface controls the three controllers of one testbed. */
-export interface Controllers {
+export interface Controllers extends Disposable {
   readonly identity: TestbedIdentity
 
   inspect(): Promise<readonly ControllerStatus[]>
@@ -146,8 +145,6 @@ export interface Controllers {
 
   /** Returns the same testbed over the same connection, with other generations of its controllers. */
   withIdentity(identity: TestbedIdentity): Controllers
-
-  close(): void
 }
 
 /** The message catalogues have the text of each finding. */

@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtempDisposable, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findNamedMirror, hideLogins } from '../base/downloads.ts'
@@ -47,16 +47,12 @@ const withSources = async <T>(
   sources: readonly string[],
   use: (options: readonly string[]) => Promise<T>
 ): Promise<T> => {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-apt-'))
-  try {
-    await mkdir(join(folder, 'lists', 'partial'), { recursive: true })
-    await writeFile(join(folder, 'sources.list'), `${sources.join('\n')}\n`)
-    const paths = { 'Etc::SourceList': 'sources.list', 'Etc::SourceParts': 'none', 'State::Lists': 'lists' }
-    const settings = Object.entries(paths).map(([name, path]) => `Dir::${name}=${join(folder, path)}`)
-    return await use([...settings, 'Dir::Cache::pkgcache=', 'Dir::Cache::srcpkgcache='].flatMap((line) => ['-o', line]))
-  } finally {
-    await rm(folder, { recursive: true, force: true })
-  }
+  await using temporary = await mkdtempDisposable(join(tmpdir(), 'quorate-apt-'))
+  await mkdir(join(temporary.path, 'lists', 'partial'), { recursive: true })
+  await writeFile(join(temporary.path, 'sources.list'), `${sources.join('\n')}\n`)
+  const paths = { 'Etc::SourceList': 'sources.list', 'Etc::SourceParts': 'none', 'State::Lists': 'lists' }
+  const settings = Object.entries(paths).map(([name, path]) => `Dir::${name}=${join(temporary.path, path)}`)
+  return await use([...settings, 'Dir::Cache::pkgcache=', 'Dir::Cache::srcpkgcache='].flatMap((line) => ['-o', line]))
 }
 
 const hasSucceeded = (result: ProgramResult): boolean => result.kind === 'ended' && result.exitCode === 0

@@ -16,7 +16,7 @@ const killDaemon = async (): Promise<void> => {
   const { environment } = z
     .object({ environment: z.object({ server_pid: z.number() }) })
     .parse(await client.get('/1.0'))
-  client.close()
+  client[Symbol.dispose]()
   process.kill(environment.server_pid, 'SIGKILL')
 }
 

@@ -10,7 +10,7 @@ import { Machines } from '../testbed/refusing.ts'
 
 const { labs } = await loadCourse('labs')
 const check = vi.hoisted(() => vi.fn())
-vi.mock('../../src/testbed/checking/checker.ts', () => ({ openChecker: () => ({ check, close() {} }) }))
+vi.mock('../../src/testbed/checking/checker.ts', () => ({ openChecker: () => ({ check, [Symbol.dispose]() {} }) }))
 vi.mock('../../src/testbed/explaining/differences.ts', () => ({ openDifferenceFinder: () => ({ explain: Object }) }))
 vi.mock('../../src/testbed/explaining/second-look.ts', () => ({ takeSecondLook: (...given: unknown[]) => given[3] }))
 vi.mock('../../src/base/pause.ts', () => ({ pause() {} }))

@@ -126,7 +126,7 @@ export const withControllers = async <T>(use: (controllers: Controllers) => Prom
   try {
     return await use(controllers)
   } finally {
-    controllers.close()
+    controllers[Symbol.dispose]()
   }
 }
 

@@ -54,7 +54,10 @@ export class Machines {
       exec: async () => ({ exitCode: 0, stdout: '', stderr: '' }),
       openChannel: async (node) => {
         if (this.states.get(node) !== 'running') throw environmentError('engine-refused', { detail: 'not running' })
-        return { ask: async () => ({ kind: 'output', text: this.#answer(node, identity) }), close: () => undefined }
+        return {
+          ask: async () => ({ kind: 'output', text: this.#answer(node, identity) }),
+          [Symbol.dispose]: () => undefined
+        }
       },
       openShell: () => Promise.reject(new Error('no shell here')),
       snapshots: {
@@ -71,7 +74,7 @@ export class Machines {
       },
       space: async () => ({ free: this.free, total: 20 * 1024 ** 3 }),
       withIdentity: (other) => this.bound(other),
-      close: () => undefined
+      [Symbol.dispose]: () => undefined
     }
   }
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { Interrupted } from '../../src/base/errors.ts'
 import type { AttachableShell } from '../../src/base/programs/terminal.ts'
-import type { CheckReport, CheckResult, Outcome, Remark } from '../../src/checks/judge/outcome.ts'
+import type { CheckResult, LabResult, Outcome, Remark } from '../../src/checks/judge/outcome.ts'
 import { listFactChecks } from '../../src/course/course.ts'
 import type { CommandLog } from '../../src/course/lesson/shell-runs.ts'
 import type { ExperimentCheck } from '../../src/course/schema/check.ts'
@@ -11,7 +11,7 @@ import type { LabRow } from '../../src/probes/live/lab-rows.ts'
 import { appendJournal } from '../../src/progress/journal/journal.ts'
 import type { Home } from '../../src/progress/store/home.ts'
 import { openStudy, type Study } from '../../src/progress/study/study.ts'
-import type { TestbedConnection } from '../../src/testbed/connection/connection.ts'
+import type { LabRun, TestbedConnection } from '../../src/testbed/connection/connection.ts'
 import type { ExperimentEvent } from '../../src/testbed/experiment/events.ts'
 import { type LiveSnapshot, noSnapshot } from '../../src/testbed/live/live-snapshot.ts'
 
@@ -75,7 +75,7 @@ export class PreparedMachines implements TestbedConnection {
     onKeeping(false)
   }
 
-  async check(lab: Study['current'], locale: Locale, withExperiments: unknown): Promise<CheckReport> {
+  async check(lab: Study['current'], locale: Locale, withExperiments: unknown): Promise<LabRun> {
     this.runs += 1
     this.running += 1
     this.maxRunning = Math.max(this.maxRunning, this.running)
@@ -100,8 +100,8 @@ export class PreparedMachines implements TestbedConnection {
     const points = checks.reduce((sum, check) => sum + check.points, 0)
     const possible = checks.reduce((sum, check) => sum + check.possible, 0)
     const outcome = checks.every((check) => check.outcome === 'pass') ? 'pass' : 'fail'
-    const result = { outcome, points, possible } as const
-    return { ...result, durationMs: 12, labs: [{ ...result, id: lab.id, checks }] }
+    const result: LabResult = { id: lab.id, outcome, points, possible, checks }
+    return { result, note: () => this.#note(result), findRemarks: async () => this.remarks }
   }
 
   /** An experiment that goes on until the test ends it. */
@@ -113,7 +113,7 @@ export class PreparedMachines implements TestbedConnection {
     locale: Locale,
     signal: AbortSignal,
     onEvent: (event: ExperimentEvent) => void
-  ): Promise<CheckReport> {
+  ): Promise<LabRun> {
     const ended = Promise.withResolvers<Outcome>()
     const { values } = await openStudy(this.home, join(lab.folder, '..'))
     const begun = new Map<ExperimentCheck, number>()
@@ -136,13 +136,7 @@ export class PreparedMachines implements TestbedConnection {
 
   remarks: readonly Remark[] = []
 
-  async review(_lab: unknown, report: CheckReport): Promise<CheckReport> {
-    return { ...report, labs: report.labs.map((lab) => ({ ...lab, remarks: this.remarks })) }
-  }
-
-  async note({ labs }: CheckReport): Promise<boolean> {
-    const [result] = labs
-    if (result === undefined) return true
+  async #note(result: LabResult): Promise<boolean> {
     const { id: lab, outcome, points, possible } = result
     const checks = Object.fromEntries(result.checks.map((check) => [check.id.slice(lab.length + 1), check.outcome]))
     await appendJournal(this.home, { event: 'checked', lab, outcome, points, possible, checks })
@@ -159,7 +153,7 @@ export class PreparedMachines implements TestbedConnection {
     return shell
   }
 
-  async close(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     this.isClosed = true
   }
 }

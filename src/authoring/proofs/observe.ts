@@ -58,12 +58,8 @@ export const passesChecks = async (
   lab: CourseLab,
   settle: Waiting = {}
 ): Promise<boolean> => {
-  const checker = openChecker(open, study, locale)
-  try {
-    return (await checker.check([lab], { settle, signal: job.signal })).outcome === 'pass'
-  } finally {
-    checker.close()
-  }
+  using checker = openChecker(open, study, locale)
+  return (await checker.check([lab], { settle, signal: job.signal })).outcome === 'pass'
 }
 
 /** Asks for the sections of all probes that have no output yet, because a later check or diagnosis may need them. */
@@ -90,7 +86,7 @@ export const observeState = async (
   const { topology } = controllers.identity
   const { signal } = job
   const setting = { course: study.course, values: study.values, topology, locale }
-  const reader = new FactsReader(controllers, slowness)
+  using reader = new FactsReader(controllers, slowness)
   const experiments = new Map<string, LabRecording['experiments'][string]>()
   const kept = findKept?.(states)
   let outputs = new Outputs()
@@ -132,28 +128,24 @@ export const observeState = async (
     return report
   }
   let allFacts: readonly string[] | undefined
-  try {
-    const result = await checkLab(setting, lab, {
-      // Every probe run asks for all facts of the lab, so that the last run alone gives the result.
-      collect: async (wanted) => {
-        allFacts ??= wanted.facts
-        outputs = new Outputs()
-        hasFailed = false
-        const probeRun = await runProbes(ask, topology, { ...wanted, facts: allFacts })
-        const explained: typeof probeRun.explained = () => {
-          hasFailed = true
-          return probeRun.explained()
-        }
-        return { ...probeRun, explained }
-      },
-      settle: { slowness, ...waiting },
-      experiments: runAll,
-      extendLimits: makeLimitExtender(open, reader, 1),
-      signal
-    })
-    const explained = described === undefined ? result : addDifferences(setting, lab, result, described)
-    return { states, result: explained, outputs, experiments, kept, described, slowness }
-  } finally {
-    reader.close()
-  }
+  const result = await checkLab(setting, lab, {
+    // Every probe run asks for all facts of the lab, so that the last run alone gives the result.
+    collect: async (wanted) => {
+      allFacts ??= wanted.facts
+      outputs = new Outputs()
+      hasFailed = false
+      const probeRun = await runProbes(ask, topology, { ...wanted, facts: allFacts })
+      const explained: typeof probeRun.explained = () => {
+        hasFailed = true
+        return probeRun.explained()
+      }
+      return { ...probeRun, explained }
+    },
+    settle: { slowness, ...waiting },
+    experiments: runAll,
+    extendLimits: makeLimitExtender(open, reader, 1),
+    signal
+  })
+  const explained = described === undefined ? result : addDifferences(setting, lab, result, described)
+  return { states, result: explained, outputs, experiments, kept, described, slowness }
 }

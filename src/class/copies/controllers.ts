@@ -73,7 +73,7 @@ export const readRunning = async (seat: SeatOnSite, home: Home, manifest: Testbe
         { machineId, hostName, services, health: health[node] }
       ])
     )
-  }).finally(() => controllers.close())
+  }).finally(() => controllers[Symbol.dispose]())
 }
 
 /**

@@ -272,7 +272,7 @@ export class GradingPlace {
       const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))
       return await use({ ...testbed, slowness: Math.min(await readSlowness(testbed), maxSlowness) }, restore)
     } finally {
-      controllers.close()
+      controllers[Symbol.dispose]()
     }
   }
 

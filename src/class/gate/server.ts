@@ -201,5 +201,5 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
   if (!signal.aborted) await once(signal, 'abort')
   server.close().closeAllConnections()
   for (const one of [...streams, ...agents]) one.destroy()
-  engine.close()
+  engine[Symbol.dispose]()
 }

@@ -231,6 +231,6 @@ export class Room {
   }
 
   close(): void {
-    for (const channel of this.#channels.values()) channel.close()
+    for (const channel of this.#channels.values()) channel[Symbol.dispose]()
   }
 }

@@ -44,7 +44,7 @@ export const ensureOnAll = async (
 ): Promise<void> => {
   const on = async <T>(member: string | undefined, use: (client: LxdClient) => Promise<T>): Promise<T> => {
     const client = new LxdClient({ remote: site.remote, project: 'default', member })
-    return use(client).finally(() => client.close())
+    return use(client).finally(() => client[Symbol.dispose]())
   }
   const found = await on(undefined, (client) => client.find(`${collection}/${wanted.name}`))
   if (isCreated(found)) return

@@ -104,7 +104,7 @@ const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise
   try {
     return await runOnServer(remote.address, () => use(client))
   } finally {
-    client.close()
+    client[Symbol.dispose]()
   }
 }
 

@@ -53,6 +53,6 @@ export class ServerPool {
   }
 
   close(): void {
-    for (const client of this.#clients.values()) client.close()
+    for (const client of this.#clients.values()) client[Symbol.dispose]()
   }
 }

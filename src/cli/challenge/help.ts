@@ -63,21 +63,17 @@ export const giveNextStep = async (context: CliContext, study: Study, task: stri
   const { current: lab, challenge: run } = study
   const { messages, locale, job } = context
   const found = await withTestbed(context.lab, 'to-read', job, async (open) => {
-    const checks = openLearnerChecks(context.lab, open, study, job, locale)
-    try {
-      const checked = await checks.run([lab], { ...job, locale })
-      // The results are noted first, so that they count as reached before the help.
-      await checks.note(checked)
-      return await explainOpenCheck(
-        context,
-        study,
-        checks,
-        checked.report,
-        (check) => check.task === (task ?? check.task)
-      )
-    } finally {
-      checks.close()
-    }
+    using checks = openLearnerChecks(context.lab, open, study, job, locale)
+    const checked = await checks.run([lab], { ...job, locale })
+    // The results are noted first, so that they count as reached before the help.
+    await checks.note(checked)
+    return await explainOpenCheck(
+      context,
+      study,
+      checks,
+      checked.report,
+      (check) => check.task === (task ?? check.task)
+    )
   })
   if (found === undefined) throw callError('help-nothing-to-tell', {})
   const { check, steps } = found

@@ -30,7 +30,7 @@ import {
   openLearnerChecks
 } from '../../testbed/actions/check.ts'
 import { requireHelp } from '../../testbed/actions/help.ts'
-import { watchChecks } from '../../testbed/actions/watch.ts'
+import { WatchedRuns } from '../../testbed/actions/watch.ts'
 import { forLearner } from '../../testbed/checking/checker.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../testbed/checking/lab-start.ts'
 import { owesExperiments } from '../../testbed/checking/results.ts'
@@ -101,7 +101,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
     const concealed = options.explain && present.challenge?.passedAt ? [] : labs.filter(({ challenge }) => challenge)
     for (const lab of options.explain ? concealed : []) requireHelp(present, lab)
-    const checks = openLearnerChecks(context.lab, open, present, context.job, context.locale)
+    using checks = openLearnerChecks(context.lab, open, present, context.job, context.locale)
     const session: CheckSession = {
       context,
       open,
@@ -113,13 +113,9 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
       single,
       printed: new Set()
     }
-    try {
-      const report = await (options.watch === true ? watch(session) : checkOnce(session))
-      if (session.concealed.length === 0) await remarkOnDamage(context, open, present, report)
-      return await conclude(report)
-    } finally {
-      checks.close()
-    }
+    const report = await (options.watch === true ? watch(session) : checkOnce(session))
+    if (session.concealed.length === 0) await remarkOnDamage(context, open, present, report)
+    return await conclude(report)
   })
 }
 
@@ -376,19 +372,17 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
       )
     }
   }
-  await watchChecks<CheckedRun>({
-    signal,
-    run: () => checks.run(labs, { locale, signal, allowsStopped: last !== undefined }),
-    isOverloaded: isHostOverloaded,
-    onResult: async (run, doubtful) => {
-      const report = await explain(session, run)
-      if (!context.json) show(report, doubtful)
-      last = report
-    },
-    note: async (run) => (await recordResults(session, run)) !== undefined,
-    onDone: () => last?.outcome === 'pass',
-    wait: () => pause(watchPause, signal)
-  })
-  if (last?.outcome !== 'pass') throw new Interrupted()
-  return last
+  const runs = new WatchedRuns()
+  for (;;) {
+    const run = await checks.run(labs, { locale, signal, allowsStopped: last !== undefined })
+    if (signal.aborted) throw new Interrupted()
+    const results = run.report.labs.flatMap((lab) => lab.checks)
+    const doubtful = runs.listDoubtful(results, isHostOverloaded())
+    const report = await explain(session, run)
+    if (!context.json) show(report, doubtful)
+    last = report
+    if (doubtful.length === 0) await runs.count(results, async () => (await recordResults(session, run)) !== undefined)
+    if (report.outcome === 'pass') return report
+    await pause(watchPause, signal)
+  }
 }

@@ -110,12 +110,8 @@ const command =
       show(context, study, state)
       return 0
     }
-    const lock = await acquireUiLock(context.home.uiLock, context.lab.command)
-    try {
-      return (await advanceExam(context, wantsEnd, extra)) ? 0 : 1
-    } finally {
-      await lock.release()
-    }
+    await using _lock = await acquireUiLock(context.home.uiLock, context.lab.command)
+    return (await advanceExam(context, wantsEnd, extra)) ? 0 : 1
   }
 
 /** Runs `quorate exam`, which begins the open exam or shows the time left. */

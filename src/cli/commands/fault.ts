@@ -80,26 +80,22 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
     context.print(time + rows.join(`\n${' '.repeat(timeWidth)}`))
     if (drawn === undefined && hasReacted(moment)) printPicture(moment)
   }
-  const connection = await connectTestbed(context.lab, courseFolder, job)
-  try {
-    connection.live.setShown(true)
-    const faultRun = await connection.beginFaults(order, job, printNews)
-    await faultRun.cause(order, job)
-    await watchCluster(faultRun, () => report, job)
-    const { moments, outage, hasRecovered } = await faultRun.end(job)
-    if (json) {
-      const steps = moments.map(({ at, state }, index) => ({
-        ms: at,
-        text: describeMoment(moments, index, context),
-        picture: state.picture
-      }))
-      context.printJson({ fault: id, steps, outageMs: outage?.ms, hasRecovered, snapshot: faultRun.undoPoint })
-    } else {
-      const end = [outage ? words.outage(outage) : [], hasRecovered ? words.recovered : words.notRecovered.inCli].flat()
-      context.print(`\n${wrapText(messages.cli.sentences(end), context.columns).join('\n')}`)
-    }
-    return hasRecovered ? 0 : 1
-  } finally {
-    await connection.close()
+  await using connection = await connectTestbed(context.lab, courseFolder, job)
+  connection.live.setShown(true)
+  const faultRun = await connection.beginFaults(order, job, printNews)
+  await faultRun.cause(order, job)
+  await watchCluster(faultRun, () => report, job)
+  const { moments, outage, hasRecovered } = await faultRun.end(job)
+  if (json) {
+    const steps = moments.map(({ at, state }, index) => ({
+      ms: at,
+      text: describeMoment(moments, index, context),
+      picture: state.picture
+    }))
+    context.printJson({ fault: id, steps, outageMs: outage?.ms, hasRecovered, snapshot: faultRun.undoPoint })
+  } else {
+    const end = [outage ? words.outage(outage) : [], hasRecovered ? words.recovered : words.notRecovered.inCli].flat()
+    context.print(`\n${wrapText(messages.cli.sentences(end), context.columns).join('\n')}`)
   }
+  return hasRecovered ? 0 : 1
 }

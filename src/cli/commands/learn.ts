@@ -66,22 +66,18 @@ const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promi
 /** Opens the terminal UI. The UI is closed and opened again for each switch of the workspace. */
 export const showUi = async (called: CliContext, first: Opening): Promise<number> => {
   let context = called
-  const lock = await acquireUiLock(context.home.uiLock, context.lab.command)
-  try {
-    for (let opening = first; ;) {
-      const end = await showUiOnce(context, opening)
-      if (typeof end === 'number') return end
-      context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
-      opening = {
-        ...first,
-        lab: await switchBetweenUis(context, end.target),
-        beginsWithSetup: false,
-        drills: undefined,
-        sheetRow: end.sheetRow
-      }
+  await using _lock = await acquireUiLock(context.home.uiLock, context.lab.command)
+  for (let opening = first; ;) {
+    const end = await showUiOnce(context, opening)
+    if (typeof end === 'number') return end
+    context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
+    opening = {
+      ...first,
+      lab: await switchBetweenUis(context, end.target),
+      beginsWithSetup: false,
+      drills: undefined,
+      sheetRow: end.sheetRow
     }
-  } finally {
-    await lock.release()
   }
 }
 

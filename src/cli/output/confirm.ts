@@ -29,14 +29,12 @@ export const discardTypedKeys = async (signal: AbortSignal, stdin: ReadStream = 
 export const askLine = async (context: CliContext, question: string): Promise<string> => {
   // After the terminal UI, waiting for input would not keep the process alive.
   process.stdin.ref()
-  const lines = createInterface({ input: process.stdin, output: process.stderr })
+  using lines = createInterface({ input: process.stdin, output: process.stderr })
   try {
     const ended = new Promise<never>((_resolve, reject) => lines.once('close', () => reject(new Interrupted())))
     return await Promise.race([lines.question(question, { signal: context.job.signal }), ended])
   } catch {
     throw new Interrupted()
-  } finally {
-    lines.close()
   }
 }
 

@@ -1,7 +1,7 @@
 // The launcher makes the virtual machine, keeps Quorate in the machine up to date, and runs commands there.
 
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtempDisposable, readdir, readFile, statfs, writeFile } from 'node:fs/promises'
 import { availableParallelism, totalmem } from 'node:os'
 import { join, posix } from 'node:path'
 import * as z from 'zod'
@@ -128,8 +128,8 @@ export class Launcher {
 
   async #inTemporaryFolder<T>(use: (folder: string) => Promise<T>): Promise<T> {
     await mkdir(this.#home.cache, { recursive: true, mode: 0o700 })
-    const folder = await mkdtemp(join(this.#home.cache, 'vm-'))
-    return use(folder).finally(() => rm(folder, { recursive: true, force: true }))
+    await using folder = await mkdtempDisposable(join(this.#home.cache, 'vm-'))
+    return await use(folder.path)
   }
 
   #send(as: 'root' | 'user', file: string, script: string): Promise<void> {

@@ -50,7 +50,7 @@ export class ClassEngine implements Engine {
   }
 
   async examine(): Promise<readonly DoctorFinding[]> {
-    const client = new LxdClient(this.#target)
+    using client = new LxdClient(this.#target)
     try {
       const free = await freeSpace(client)
       return [
@@ -61,8 +61,6 @@ export class ClassEngine implements Engine {
     } catch (error) {
       if (!(error instanceof EngineRefusal || error instanceof EngineUnreachable)) throw error
       return [{ id: 'desk.gate', level: 'error', detail: error.message, fixable: false }]
-    } finally {
-      client.close()
     }
   }
 

@@ -117,7 +117,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
   }
 
   /** Closes all sessions, even those that are just starting, because an open session would keep the program alive. */
-  close(): void {
+  [Symbol.dispose](): void {
     this.#isClosed = true
     for (const session of this.#sessions) session.close()
     this.#kept.destroy()
@@ -198,21 +198,17 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     headers: Record<string, string> | undefined,
     signal: AbortSignal | undefined
   ): Promise<unknown> {
-    const results = await collectResults(this.#socket('/1.0/events?type=operation'))
-    try {
-      const { type, operation, metadata } = await this.#request(method, path, body, headers, signal)
-      if (type !== 'async' || operation === undefined) return metadata
-      const done = await this.waitForOperation(operation, signal).catch(async (error: unknown) => {
-        const isForgotten = error instanceof EngineRefusal && error.status === 404
-        const result = isForgotten ? await results.resultOf(idOf(operation)) : undefined
-        if (result === undefined) throw error
-        return result
-      })
-      if (done.status_code >= 400) throw new EngineRefusal(done.status_code, done.err ?? '')
-      return done.metadata
-    } finally {
-      results.close()
-    }
+    using results = await collectResults(this.#socket('/1.0/events?type=operation'))
+    const { type, operation, metadata } = await this.#request(method, path, body, headers, signal)
+    if (type !== 'async' || operation === undefined) return metadata
+    const done = await this.waitForOperation(operation, signal).catch(async (error: unknown) => {
+      const isForgotten = error instanceof EngineRefusal && error.status === 404
+      const result = isForgotten ? await results.resultOf(idOf(operation)) : undefined
+      if (result === undefined) throw error
+      return result
+    })
+    if (done.status_code >= 400) throw new EngineRefusal(done.status_code, done.err ?? '')
+    return done.metadata
   }
 
   /** Reads something. @returns the `metadata` of the response, for the caller's schema */
@@ -222,8 +218,8 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
 
   /** Calls `use` with a client for another project of the same daemon. */
   async inProject<T>(project: string, use: (client: LxdClient) => Promise<T>): Promise<T> {
-    const client = new LxdClient({ ...this.target, project })
-    return use(client).finally(() => client.close())
+    using client = new LxdClient({ ...this.target, project })
+    return await use(client)
   }
 
   /** Reads an object. @returns undefined if the object does not exist */

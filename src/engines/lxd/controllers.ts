@@ -55,8 +55,8 @@ export class LxdControllers implements Controllers {
     return new LxdControllers(this.#client, identity, this.#recipe)
   }
 
-  close(): void {
-    this.#client.close()
+  [Symbol.dispose](): void {
+    this.#client[Symbol.dispose]()
   }
 
   #path(node: NodeName): string {

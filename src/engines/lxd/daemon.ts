@@ -108,7 +108,7 @@ const serverSchema = z.object({
 })
 
 const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Promise<Daemon | undefined> => {
-  const client = new LxdClient({ socketPath, project: projectName })
+  using client = new LxdClient({ socketPath, project: projectName })
   const forbidden = async (): Promise<Daemon> => ({
     state: 'forbidden',
     socketPath,
@@ -128,8 +128,6 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
     // A daemon that has taken the connection and does not answer is still starting.
     if (!(error instanceof EngineUnreachable) || error.code === 'ETIMEDOUT') throw toUserError(error)
     return error.code === 'EACCES' ? await forbidden() : undefined
-  } finally {
-    client.close()
   }
 }
 

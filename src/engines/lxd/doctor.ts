@@ -96,23 +96,19 @@ const askPool = async (client: LxdClient): Promise<Belongings['pool']> => {
 
 const belongingsOf = async (host: Host, daemon: Daemon, hash: string): Promise<Belongings> => {
   if (daemon.state !== 'ready') return nothing
-  const client = new LxdClient({ socketPath: daemon.socketPath, project: projectName })
-  try {
-    return await translateErrors(async () => {
-      const [project, pool] = await Promise.all([client.find(`/1.0/projects/${projectName}`), askPool(client)])
-      const hasProject = project !== undefined
-      const growth = await findPoolGrowth(client, host)
-      if (!hasProject) return { ...nothing, pool, growth }
-      const [hasTemplate, selfTest, controllers] = await Promise.all([
-        isTemplateReady(client, hash),
-        readLastSelfTest(client, hash),
-        countControllers(client)
-      ])
-      return { hasProject, pool, growth, hasTemplate, selfTest, controllers }
-    })
-  } finally {
-    client.close()
-  }
+  using client = new LxdClient({ socketPath: daemon.socketPath, project: projectName })
+  return await translateErrors(async () => {
+    const [project, pool] = await Promise.all([client.find(`/1.0/projects/${projectName}`), askPool(client)])
+    const hasProject = project !== undefined
+    const growth = await findPoolGrowth(client, host)
+    if (!hasProject) return { ...nothing, pool, growth }
+    const [hasTemplate, selfTest, controllers] = await Promise.all([
+      isTemplateReady(client, hash),
+      readLastSelfTest(client, hash),
+      countControllers(client)
+    ])
+    return { hasProject, pool, growth, hasTemplate, selfTest, controllers }
+  })
 }
 
 /** Names the mirror from which the image's packages will come. There is no finding if apt does not know it yet. */
@@ -284,15 +280,11 @@ export const fixLxd = async ({ kind, host, hash }: Installation, job: Job): Prom
       : missing.some((name) => detectedAtStart.includes(name))
         ? await restartDaemon(host, kind, found, job)
         : found
-  const client = new LxdClient({ socketPath: daemon.socketPath, project: projectName })
-  try {
-    await translateErrors(() =>
-      ensureProjectAndPool({ client, freeBytes: () => host.freeDiskBytes(getDisksFolder(daemon.socketPath)) }, job)
-    )
-    if (growth !== undefined && host.user === 'root') await translateErrors(() => growPool(client, host, growth))
-  } finally {
-    client.close()
-  }
+  using client = new LxdClient({ socketPath: daemon.socketPath, project: projectName })
+  await translateErrors(() =>
+    ensureProjectAndPool({ client, freeBytes: () => host.freeDiskBytes(getDisksFolder(daemon.socketPath)) }, job)
+  )
+  if (growth !== undefined && host.user === 'root') await translateErrors(() => growPool(client, host, growth))
 }
 
 /** Lets a user use the running daemon. */

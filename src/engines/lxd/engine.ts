@@ -38,12 +38,8 @@ export class LxdEngine implements Engine {
   }
 
   async #with<T>(use: (client: LxdClient<LxdTarget>) => Promise<T>): Promise<T> {
-    const client = await this.#connect()
-    try {
-      return await translateErrors(() => use(client))
-    } finally {
-      client.close()
-    }
+    using client = await this.#connect()
+    return await translateErrors(() => use(client))
   }
 
   #target(release: Release): Target {

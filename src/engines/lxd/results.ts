@@ -12,10 +12,9 @@ const firstFinalStatus = 200
 const eventLimit = 5000
 
 /** This object collects the results of the operations that end while it is open. */
-export interface OperationResults {
+export interface OperationResults extends Disposable {
   /** The result is undefined if the daemon does not report the operation. */
   resultOf(id: string): Promise<Operation | undefined>
-  close(): void
 }
 
 /**
@@ -47,5 +46,5 @@ export const collectResults = async (events: WebSocket): Promise<OperationResult
       events.on('message', check)
       check()
     })
-  return { resultOf, close: () => events.close() }
+  return { resultOf, [Symbol.dispose]: () => events.close() }
 }

@@ -81,7 +81,7 @@ export class VagrantControllers implements Controllers {
   }
 
   /** Shared connections stay open for the next command. ssh closes them when they are not used. */
-  close(): void {}
+  [Symbol.dispose](): void {}
 
   stateOf(node: NodeName): Promise<MachineState> {
     return this.#tools.hypervisor.state(node)

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtempDisposable, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunProgram } from '../../base/programs/run.ts'
@@ -25,20 +25,16 @@ const limit = 10_000
  * and then crash, or hang after the firmware.
  */
 export const testKvm = async (runProgram: RunProgram): Promise<boolean> => {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-kvm-'))
-  try {
-    const disk = join(folder, 'disk')
-    await writeFile(disk, bootSector())
-    const result = await runProgram(
-      'qemu-system-x86_64',
-      [
-        ...['-accel', 'kvm', '-cpu', 'host', '-m', '32', '-nodefaults', '-display', 'none', '-no-reboot'],
-        ...['-device', 'isa-debug-exit,iobase=0xf4,iosize=4', '-drive', `file=${disk},format=raw,if=ide`]
-      ],
-      { limit }
-    )
-    return result.kind === 'ended' && result.exitCode === exitCodeOfOne
-  } finally {
-    await rm(folder, { recursive: true, force: true })
-  }
+  await using temporary = await mkdtempDisposable(join(tmpdir(), 'quorate-kvm-'))
+  const disk = join(temporary.path, 'disk')
+  await writeFile(disk, bootSector())
+  const result = await runProgram(
+    'qemu-system-x86_64',
+    [
+      ...['-accel', 'kvm', '-cpu', 'host', '-m', '32', '-nodefaults', '-display', 'none', '-no-reboot'],
+      ...['-device', 'isa-debug-exit,iobase=0xf4,iosize=4', '-drive', `file=${disk},format=raw,if=ide`]
+    ],
+    { limit }
+  )
+  return result.kind === 'ended' && result.exitCode === exitCodeOfOne
 }

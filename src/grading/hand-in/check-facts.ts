@@ -60,8 +60,8 @@ const checkOnce = async (testbed: Testbed, { study, labs, locale, job }: FactOpt
     const files = await forEachNode(async (node) => [...(await fetchConfiguration(testbed.controllers, node, probes))])
     return { report, looks, files }
   } finally {
-    reader.close()
-    checker.close()
+    reader[Symbol.dispose]()
+    checker[Symbol.dispose]()
   }
 }
 

@@ -119,12 +119,8 @@ const readOrMend = async (home: Home): Promise<StoredJournal> => {
 }
 
 const withJournalLock = async <T>(home: Home, work: () => Promise<T>): Promise<T> => {
-  const lock = await waitForLock(home.journalLock, 'journal')
-  try {
-    return await work()
-  } finally {
-    await lock.release()
-  }
+  await using _lock = await waitForLock(home.journalLock, 'journal')
+  return await work()
 }
 
 type Result = Extract<JournalLine, { event: 'checked' }>
@@ -192,14 +188,10 @@ export const appendJournal = (home: Home, ...events: readonly (JournalEvent & { 
 
 /** Writes text behind the first bytes of a file, and syncs the file to disk. */
 const extend = async (path: string, keptBytes: number, text: string): Promise<void> => {
-  const file = await open(path, 'a', privateFileMode)
-  try {
-    if ((await file.stat()).size > keptBytes) await file.truncate(keptBytes)
-    await file.appendFile(text)
-    await file.sync()
-  } finally {
-    await file.close()
-  }
+  await using file = await open(path, 'a', privateFileMode)
+  if ((await file.stat()).size > keptBytes) await file.truncate(keptBytes)
+  await file.appendFile(text)
+  await file.sync()
 }
 
 const updateSpare = async (spare: string, before: Buffer, added: string): Promise<void> => {

@@ -25,10 +25,13 @@ const holderSchema = z.object({
 
 export type Holder = z.infer<typeof holderSchema>
 
-export interface Lock {
-  /** A second call is harmless. */
+/** `await using` releases a lock at the end of its scope. */
+export interface Lock extends AsyncDisposable {
+  /** Releases the lock earlier. A second call is harmless. */
   release(): Promise<void>
 }
+
+export const makeLock = (release: () => Promise<void>): Lock => ({ release, [Symbol.asyncDispose]: release })
 
 const read = async (path: string): Promise<{ text: string; holder: Holder | undefined } | undefined> => {
   let text: string
@@ -76,11 +79,9 @@ const takeLock = async (path: string, command: string, isAutomatic?: true): Prom
       try {
         // A link appears together with its content, and only one process can create it.
         await link(unique, path)
-        return {
-          release: async () => {
-            if ((await read(path))?.text === text) await rm(path, { force: true })
-          }
-        }
+        return makeLock(async () => {
+          if ((await read(path))?.text === text) await rm(path, { force: true })
+        })
       } catch (error) {
         if (!(isSystemError(error) && error.code === 'EEXIST')) throw error
       }
@@ -103,12 +104,9 @@ const takeLock = async (path: string, command: string, isAutomatic?: true): Prom
 const discardStale = async (path: string, staleText: string, command: string): Promise<Holder | undefined> => {
   const turn = await takeLock(`${path}.stale`, command)
   if (!isLock(turn)) return turn
-  try {
-    if ((await read(path))?.text === staleText) await rm(path, { force: true })
-    return undefined
-  } finally {
-    await turn.release()
-  }
+  await using _turn = turn
+  if ((await read(path))?.text === staleText) await rm(path, { force: true })
+  return undefined
 }
 
 const tryAcquire = (path: string, command: string): Promise<Lock | Holder> =>

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted, QuorateError } from '../../base/errors.ts'
-import { acquireLock, type Lock } from './lock.ts'
+import { acquireLock, type Lock, makeLock } from './lock.ts'
 
 /**
  * Binds a name in the abstract namespace of Unix sockets (unix(7)). Only one process can have the name, and the kernel
@@ -15,7 +15,7 @@ const bindName = (name: string): Promise<Lock | undefined> =>
     server.once('error', (error: NodeJS.ErrnoException) =>
       error.code === 'EADDRINUSE' ? resolve(undefined) : reject(error)
     )
-    server.listen(`\0${name}`, () => resolve({ release: () => new Promise((done) => server.close(() => done())) }))
+    server.listen(`\0${name}`, () => resolve(makeLock(() => new Promise((done) => server.close(() => done())))))
     server.unref()
   })
 

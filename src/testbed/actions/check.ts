@@ -44,7 +44,7 @@ export interface CheckedRun {
   readonly evidence: RecordedOutput
 }
 
-export interface LearnerChecks {
+export interface LearnerChecks extends Disposable {
   /** @throws environment errors if a drill or a grade runs, another workspace is open, or no controller runs */
   run(labs: readonly CourseLab[], options: LearnerRunOptions): Promise<CheckedRun>
   /** Adds the causes and the findings from the command log. @param shown the part of the report that needs them */
@@ -55,7 +55,6 @@ export interface LearnerChecks {
   note(run: CheckedRun): Promise<readonly PassedLab[] | undefined>
   readonly commandLog: CommandLogger
   readonly checkerIn: (locale: Locale) => Checker
-  close(): void
 }
 
 /** @param onlyLocale is for a caller that does one thing at a time, and so needs one channel to each controller */
@@ -68,11 +67,8 @@ export const openLearnerChecks = (
 ): LearnerChecks => {
   const { home } = open
   const checkers = new Map<Locale, Checker>()
-  const checkerIn = (locale: Locale): Checker => {
-    const checker = checkers.get(locale) ?? openChecker(open, study, locale)
-    checkers.set(locale, checker)
-    return checker
-  }
+  const checkerIn = (locale: Locale): Checker =>
+    checkers.getOrInsertComputed(locale, () => openChecker(open, study, locale))
   const shared = onlyLocale && checkerIn(onlyLocale)
   const differences = openDifferenceFinder(open, study, shared)
   const commandLog = openCommandLogger(open, study)
@@ -127,8 +123,8 @@ export const openLearnerChecks = (
       })
       return noteResults(open, present, report, command, job)
     },
-    close: () => {
-      for (const checker of checkers.values()) checker.close()
+    [Symbol.dispose]: () => {
+      for (const checker of checkers.values()) checker[Symbol.dispose]()
     }
   }
 }

@@ -1,51 +1,30 @@
-// This module runs checks again and again, for `check --watch` and for the terminal UI.
+// `check --watch` and the terminal UI run checks again and again. This module decides which of those runs are recorded.
 
-import type { CheckReport } from '../../checks/judge/outcome.ts'
+import type { CheckResult } from '../../checks/judge/outcome.ts'
 
-export interface CheckLoop<Run> {
-  readonly signal: AbortSignal
-  readonly run: () => Promise<Run & { readonly report: CheckReport }>
-  /** Records a run whose outcomes have changed. @returns false if the run was outdated, and is not recorded */
-  readonly note: (run: Run) => Promise<boolean>
-  readonly isOverloaded: () => boolean
-  /** @param doubtful the checks that stopped passing while the machine is overloaded. Such a run is not recorded */
-  readonly onResult: (run: Run, doubtful: readonly string[]) => unknown
-  /** This callback runs last for each run that counts. @returns true to end the loop */
-  readonly onDone: (run: Run) => boolean
-  /** Without this callback, an error ends the loop. */
-  readonly onProblem?: (error: unknown) => Promise<void>
-  readonly wait: () => Promise<unknown>
-}
+export class WatchedRuns {
+  #passed: readonly string[] = []
+  #notedOutcomes: string | undefined
 
-/** Runs the checks until the signal aborts, or `onDone` ends the loop. */
-export const watchChecks = async <Run>(loop: CheckLoop<Run>): Promise<void> => {
-  const { signal } = loop
-  let noted: string | undefined
-  let passed: readonly string[] = []
-  const checkOnce = async (): Promise<boolean> => {
-    const run = await loop.run()
-    if (signal.aborted) return true
-    const checks = run.report.labs.flatMap((lab) => lab.checks)
-    const lost = checks.flatMap(({ id, outcome }) => (outcome !== 'pass' && passed.includes(id) ? id : []))
-    // Healthy services miss their time limits on an overloaded machine.
-    const doubtful = loop.isOverloaded() ? lost : []
-    await loop.onResult(run, doubtful)
-    if (doubtful.length > 0) return false
-    passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : []))
-    const outcomes = checks.map(({ id, outcome }) => `${id} ${outcome}`).join()
-    if (outcomes !== noted) noted = (await loop.note(run)) ? outcomes : undefined
-    return loop.onDone(run)
+  /**
+   * Lists the checks that have stopped passing on an overloaded machine, where healthy services miss their time limits.
+   * A run with such checks is shown, but does not count.
+   */
+  listDoubtful(checks: readonly CheckResult[], isOverloaded: boolean): readonly string[] {
+    return checks.flatMap(({ id, outcome }) =>
+      isOverloaded && outcome !== 'pass' && this.#passed.includes(id) ? id : []
+    )
   }
-  while (!signal.aborted) {
-    try {
-      if (await checkOnce()) return
-    } catch (error) {
-      if (loop.onProblem === undefined) throw error
-      if (signal.aborted) return
-      // Another command may have rolled the controllers back meanwhile.
-      noted = undefined
-      await loop.onProblem(error)
-    }
-    await loop.wait()
+
+  /** Counts a run, and calls `note` if its outcomes are new. @param note returns false if the run is outdated */
+  async count(checks: readonly CheckResult[], note: () => Promise<boolean>): Promise<void> {
+    this.#passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : []))
+    const outcomes = checks.map(({ id, outcome }) => `${id} ${outcome}`).join()
+    if (outcomes !== this.#notedOutcomes) this.#notedOutcomes = (await note()) ? outcomes : undefined
+  }
+
+  /** After an error, the next run is recorded again, because another command may have rolled the controllers back. */
+  forgetNote(): void {
+    this.#notedOutcomes = undefined
   }
 }

@@ -34,12 +34,12 @@ import { breakLab, reachSolved } from './repair-start.ts'
  * @returns also the commands with which the failing checks would send a learner to look
  */
 const recordStart = async (open: Testbed, study: Study, lab: CourseLab, { signal }: Job) => {
-  const checker = openChecker(open, study, 'en')
+  using checker = openChecker(open, study, 'en')
   let looks: RecordedOutput['looks'] = []
   const onProbeRun = (run: RecordedProbeRun): void => {
     looks = addProbeRun(looks, run)
   }
-  const report = await checker.check([lab], { settle: false, signal, onProbeRun }).finally(() => checker.close())
+  const report = await checker.check([lab], { settle: false, signal, onProbeRun })
   const broken = report.labs[0]?.checks.filter(({ outcome }) => outcome === 'fail' || outcome === 'not-yet') ?? []
   const language = { locale: 'en', messages: await loadMessages('en') } as const
   return broken.length === 0 ? undefined : { looks, commands: broken.map((check) => findLookCommand(check, language)) }

@@ -18,7 +18,7 @@ import { measureSpeed } from '../inspect/speed.ts'
 import { findRecovery } from './recovery.ts'
 
 /** A checker runs checks on the real controllers, over channels that stay open between runs. */
-export interface Checker {
+export interface Checker extends Disposable {
   /**
    * Runs the checks of labs once, or with `settle` again while a system that has just changed may still become right. A
    * machine that does not answer gives the outcome `error` within seconds, not an exception.
@@ -40,7 +40,6 @@ export interface Checker {
     }
   ): Promise<CheckReport>
   readonly askOpen: FactsReader['askOpen']
-  close(): void
 }
 
 export const clock: Clock = {
@@ -93,6 +92,6 @@ export const openChecker = (testbed: Testbed, study: Study, locale: Locale): Che
       })
     },
     askOpen: (...query) => reader.askOpen(...query),
-    close: () => reader.close()
+    [Symbol.dispose]: () => reader[Symbol.dispose]()
   }
 }

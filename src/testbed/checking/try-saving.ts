@@ -1,5 +1,5 @@
 import { QuorateError } from '../../base/errors.ts'
-import { acquireAutomaticLock, type Lock } from '../../progress/store/lock.ts'
+import { acquireAutomaticLock } from '../../progress/store/lock.ts'
 import { readManifest } from '../../progress/store/manifest.ts'
 import { readPending } from '../../progress/store/pending.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
@@ -14,9 +14,8 @@ export const trySaving = async (
   command: string,
   save: (locked: Testbed) => Promise<void>
 ): Promise<boolean> => {
-  let lock: Lock | undefined
   try {
-    lock = await acquireAutomaticLock(open.home.lock, command)
+    await using _lock = await acquireAutomaticLock(open.home.lock, command)
     const manifest = (await readManifest(open.home)) ?? open.manifest
     // If another command was interrupted, or a drill runs, this state is not the learner's.
     if (
@@ -30,7 +29,5 @@ export const trySaving = async (
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
     return false
-  } finally {
-    await lock?.release()
   }
 }

@@ -1,7 +1,8 @@
+import { internalError } from '../../base/errors.ts'
 import type { Job, Report } from '../../base/job.ts'
 import type { AttachableShell, TerminalSize } from '../../base/programs/terminal.ts'
 import type { NodeName } from '../../base/topology.ts'
-import type { CheckReport } from '../../checks/judge/outcome.ts'
+import type { LabResult, Remark } from '../../checks/judge/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { isHostOverloaded } from '../../engines/host-slowness.ts'
@@ -24,12 +25,25 @@ import { openLearnerShell, startController } from '../machines/shell.ts'
 import { findUnstockedNodes, providePackages } from '../solving/packages.ts'
 import { InputGate } from './input-gate.ts'
 
-/** This connection stays open for hours. Checks, experiments, shells and the live view share it. */
-export interface TestbedConnection {
+/** A run of the checks of one lab has the steps that may follow it. */
+export interface LabRun {
+  /** The result has the causes of the failed checks. */
+  readonly result: LabResult
+  /** Records the run. @returns false if the controllers were replaced meanwhile */
+  note(): Promise<boolean>
+  /** Finds the remarks on a lab that has passed. Checks need not wait for the remarks. */
+  findRemarks(): Promise<readonly Remark[]>
+}
+
+/**
+ * This connection stays open for hours. Checks, experiments, shells and the live view share it. Its disposal waits until
+ * a running experiment has restored the cluster, and until all faults are removed.
+ */
+export interface TestbedConnection extends AsyncDisposable {
   /** Marks a lab as opened, provides its packages, and saves its start until the work on the lab begins. */
   begin(lab: CourseLab, onSaving: (isSaving: boolean) => void, onPackages?: Report): Promise<void>
   /** Runs the checks of a lab once. */
-  check(lab: CourseLab, locale: Locale, signal: AbortSignal): Promise<CheckReport>
+  check(lab: CourseLab, locale: Locale, signal: AbortSignal): Promise<LabRun>
   /**
    * Runs the checks of a lab with one experiment, after the experiments that it needs. Experiments disturb the cluster
    * and restore it, also when the signal aborts. @param passed experiments that are known to pass, and do not run again
@@ -41,11 +55,7 @@ export interface TestbedConnection {
     signal: AbortSignal,
     onEvent: (event: ExperimentEvent) => void,
     passed?: readonly string[]
-  ): Promise<CheckReport>
-  /** Adds the remarks to the report of a lab that has passed. Checks need not wait for the remarks. */
-  review(lab: CourseLab, report: CheckReport): Promise<CheckReport>
-  /** Records a report of `check` or `experiment`. @returns false if the controllers were replaced meanwhile */
-  note(report: CheckReport): Promise<boolean>
+  ): Promise<LabRun>
   /** Opens a login shell, with `environment` added to its variables. `switchesOn` first starts the controller. */
   openShell(
     node: NodeName,
@@ -59,8 +69,6 @@ export interface TestbedConnection {
   readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows' | 'askNow'>
   /** Saves an undo point for the learner's own faults. `onReport` gets each change that follows them. */
   beginFaults(first: FaultOrder, job: Job, onReport: (report: FaultReport) => void): Promise<FaultRun>
-  /** Closes the connection after a running experiment has restored the cluster and all faults are removed. */
-  close(): Promise<void>
 }
 
 /** Connects to the testbed. `job.report` gets the progress, such as that of an interrupted restore. */
@@ -77,13 +85,6 @@ export const connectTestbed = async (
   const study = await openStudy(home, courseFolder)
   const checks = openLearnerChecks({ ...context, courseFolder }, open, study, silent)
   const { commandLog } = checks
-  /** The screens pass reports on, and a note needs the run behind its report. */
-  const runs = new WeakMap<CheckReport, CheckedRun>()
-  const explain = async (run: CheckedRun): Promise<CheckReport> => {
-    const explained = await checks.explain(run)
-    runs.set(explained, run)
-    return explained
-  }
 
   /** Checks run one after another, because they share the channels to the controllers. */
   let lastCheck: Promise<unknown> = Promise.resolve()
@@ -104,6 +105,17 @@ export const connectTestbed = async (
   const maySave = <Result>(work: Promise<Result>): Promise<Result> => {
     saving = Promise.allSettled([saving, work])
     return work
+  }
+
+  const explainRun = async (lab: CourseLab, run: CheckedRun): Promise<LabRun> => {
+    const report = await checks.explain(run)
+    const result = report.labs.find(({ id }) => id === lab.id)
+    if (result === undefined) throw internalError(`no result for the lab ${lab.id}`)
+    return {
+      result,
+      note: async () => (await maySave(checks.note(run))) !== undefined,
+      findRemarks: async () => (await checks.review([lab], report)).labs.flatMap(({ remarks = [] }) => remarks)
+    }
   }
 
   const keys = new InputGate()
@@ -146,14 +158,14 @@ export const connectTestbed = async (
         return checked
       })
       live.damage.request()
-      return explain(run)
+      return explainRun(lab, run)
     },
     experiment: async (lab, asked, locale, signal, onEvent, passed = []) => {
       await saving
       const experiments = { only: [asked.id], passed, onEvent }
       const running = inTurn(() => checks.run([lab], { locale, signal, waits: true, experiments }))
       experiment = running.catch(() => undefined)
-      return explain(await running)
+      return explainRun(lab, await running)
     },
     beginFaults: async (first, own, onReport) => {
       await Promise.all([saving, lastCheck])
@@ -162,11 +174,6 @@ export const connectTestbed = async (
       faultRun = beginning.catch(() => undefined)
       return beginning
     },
-    review: (lab, report) => checks.review([lab], report),
-    note: async (report) => {
-      const run = runs.get(report)
-      return run !== undefined && (await maySave(checks.note(run))) !== undefined
-    },
     openShell: async (node, size, environment, switchesOn) => {
       await saving
       if (switchesOn)
@@ -174,13 +181,13 @@ export const connectTestbed = async (
       const shell = await openLearnerShell(open, node, size, environment)
       return { ...shell, write: (data) => keys.pass(() => shell.write(data)) }
     },
-    close: async () => {
+    [Symbol.asyncDispose]: async () => {
       closing.abort()
       await experiment
       await (await faultRun)?.end({ ...silent, signal: closing.signal }).catch(() => undefined)
       await commandLog.written()
-      checks.close()
-      await open.close()
+      checks[Symbol.dispose]()
+      await open[Symbol.asyncDispose]()
     }
   }
 }

@@ -12,19 +12,15 @@ export const findUnpassed = async (
   locale: Locale
 ): Promise<readonly CheckResult[]> => {
   job.report({ step: 'check-health' })
-  const checker = openChecker(testbed, study, locale)
-  try {
-    const { labs } = await checker.check(listDrillLabs(study.course, drill), {
-      settle: true,
-      signal: job.signal,
-      onProbeRun
-    })
-    return labs
-      .flatMap(({ checks }) => checks.filter(({ outcome }) => outcome !== 'pass'))
-      .toSorted((one, other) => Number(one.outcome === 'blocked') - Number(other.outcome === 'blocked'))
-  } finally {
-    checker.close()
-  }
+  using checker = openChecker(testbed, study, locale)
+  const { labs } = await checker.check(listDrillLabs(study.course, drill), {
+    settle: true,
+    signal: job.signal,
+    onProbeRun
+  })
+  return labs
+    .flatMap(({ checks }) => checks.filter(({ outcome }) => outcome !== 'pass'))
+    .toSorted((one, other) => Number(one.outcome === 'blocked') - Number(other.outcome === 'blocked'))
 }
 
 /** Returns what the recording of a drill keeps of the checks at its end. */

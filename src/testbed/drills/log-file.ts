@@ -25,20 +25,17 @@ export const followLog = (home: Home, { startedAt, operations }: CurrentDrill): 
   )
   let position = 0
   const readOn = async (): Promise<Tally> => {
-    const file = await open(home.drillLog).catch((error: unknown) => {
-      if (!isMissing(error)) throw error
+    await using file = await open(home.drillLog).catch((error: unknown) => {
+      if (isMissing(error)) return undefined
+      throw error
     })
     if (file === undefined) return tally
-    try {
-      const news = Buffer.alloc(Math.max(0, (await file.stat()).size - position))
-      await file.read(news, 0, news.length, position)
-      const whole = news.lastIndexOf('\n') + 1
-      position += whole
-      for (const entry of news.toString('utf8', 0, whole).split('\n').flatMap(parseLogLine)) tally.add(entry)
-      return tally
-    } finally {
-      await file.close()
-    }
+    const news = Buffer.alloc(Math.max(0, (await file.stat()).size - position))
+    await file.read(news, 0, news.length, position)
+    const whole = news.lastIndexOf('\n') + 1
+    position += whole
+    for (const entry of news.toString('utf8', 0, whole).split('\n').flatMap(parseLogLine)) tally.add(entry)
+    return tally
   }
   let last = Promise.resolve(tally)
   return () => {

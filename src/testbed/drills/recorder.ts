@@ -26,45 +26,40 @@ const writeEvery = 500
  */
 export const runRecorder = async (context: TestbedContext, interrupted: AbortSignal): Promise<void> => {
   const { home } = context
-  const lock = await waitForLock(home.drillLock, 'quorate drill')
+  await using _lock = await waitForLock(home.drillLock, 'quorate drill')
+  const [current, manifest, study] = await Promise.all([
+    readCurrentDrill(home),
+    requireManifest(context),
+    openStudy(home, context.courseFolder)
+  ])
+  const { common } = await loadDrills(study.course)
+  if (current === undefined || common === undefined) return
+  using controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
+  const stop = new AbortController()
+  const signal = AbortSignal.any([interrupted, stop.signal])
+  const unwritten: LogEntry[] = []
+  const log = (entry: LogEntry): void => void unwritten.push(entry)
+  const isWanted = async (): Promise<boolean> =>
+    (await readCurrentDrill(home))?.run === current.run &&
+    (await findWantedTestbed(home)) === manifest.id &&
+    Date.now() - current.startedAt < maxRunSeconds * 1000
+  const write = async (): Promise<void> => {
+    while (!signal.aborted && (await isWanted())) {
+      log({ entry: 'load', at: Date.now(), isOverloaded: isHostOverloaded() })
+      await appendLog(home, unwritten.splice(0))
+      await sleep(writeEvery)
+    }
+  }
+  const all = createOperations(fillClientSettings(common, study.values), controllers.identity.topology, log)
+  const wanted = operationNames.filter((name) => current.operations.includes(name))
   try {
-    const [current, manifest, study] = await Promise.all([
-      readCurrentDrill(home),
-      requireManifest(context),
-      openStudy(home, context.courseFolder)
+    await Promise.race([
+      write(),
+      runClient(new Map(wanted.map((name) => [name, all[name]])), { log, slowness: manifest.slowness, signal }),
+      logNotices({ home, manifest, controllers }, log, signal),
+      ...nodeNames.map((node) => logCommands(controllers, node, study, log, signal))
     ])
-    const { common } = await loadDrills(study.course)
-    if (current === undefined || common === undefined) return
-    const controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
-    const stop = new AbortController()
-    const signal = AbortSignal.any([interrupted, stop.signal])
-    const unwritten: LogEntry[] = []
-    const log = (entry: LogEntry): void => void unwritten.push(entry)
-    const isWanted = async (): Promise<boolean> =>
-      (await readCurrentDrill(home))?.run === current.run &&
-      (await findWantedTestbed(home)) === manifest.id &&
-      Date.now() - current.startedAt < maxRunSeconds * 1000
-    const write = async (): Promise<void> => {
-      while (!signal.aborted && (await isWanted())) {
-        log({ entry: 'load', at: Date.now(), isOverloaded: isHostOverloaded() })
-        await appendLog(home, unwritten.splice(0))
-        await sleep(writeEvery)
-      }
-    }
-    const all = createOperations(fillClientSettings(common, study.values), controllers.identity.topology, log)
-    const wanted = operationNames.filter((name) => current.operations.includes(name))
-    try {
-      await Promise.race([
-        write(),
-        runClient(new Map(wanted.map((name) => [name, all[name]])), { log, slowness: manifest.slowness, signal }),
-        logNotices({ home, manifest, controllers }, log, signal),
-        ...nodeNames.map((node) => logCommands(controllers, node, study, log, signal))
-      ])
-    } finally {
-      stop.abort()
-      controllers.close()
-    }
   } finally {
-    await lock.release()
+    stop.abort()
   }
 }

@@ -16,7 +16,7 @@ import { findHolder } from '../../progress/store/lock.ts'
 import { getSlowness } from '../../progress/store/testbed.ts'
 import { readStoredRows } from '../client/database.ts'
 import type { TestbedContext } from '../machines/session.ts'
-import { rollBack } from '../snapshots/rollback.ts'
+import { restoreReturnPoint } from '../snapshots/rollback.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import { followLog, type ReadLog } from './log-file.ts'
 import type { Stage } from './steps.ts'
@@ -31,7 +31,7 @@ export interface Watched extends Stage {
 
 /** Rolls the controllers back to the state before the drill. An interruption does not stop the rollback. */
 export const leaveStage = ({ testbed, job }: Stage): Promise<void> =>
-  rollBack(testbed, 'keep', { ...job, signal: new AbortController().signal })
+  restoreReturnPoint(testbed, 'keep', { ...job, signal: new AbortController().signal })
 
 /** Saves the controllers, and rolls them back if the work fails. After a kill, the next command rolls them back. */
 export const withSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Promise<T>): Promise<T> => {

@@ -20,7 +20,7 @@ import { noteOwner } from '../machines/lost.ts'
 import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { dropSnapshots, findLastHomework } from '../snapshots/parking.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
-import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
+import { moveToWorkspace, restoreReturnPoint } from '../snapshots/rollback.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { OnSolve } from '../solving/solve.ts'
 import { prepareControllers } from '../workspace/prepare.ts'
@@ -115,7 +115,7 @@ export const endExam = async (
     onReturning()
     const back = await moveToWorkspace(saved, findLastHomework(saved.manifest))
     await end()
-    await rollBack(back, 'keep', job)
+    await restoreReturnPoint(back, 'keep', job)
   })
   await noteOwner(context)
   return true

@@ -56,13 +56,9 @@ export const askNode = async (
   const first = await checker?.askOpen(node, script, limits)
   if (first?.kind === 'output') return decodeSetup(first.text)
   if (first?.reason === 'time-out') return []
-  const channel = await testbed.controllers.openChannel(node).catch(() => undefined)
-  try {
-    const answer = await channel?.ask(script, limits).catch(() => undefined)
-    return answer?.kind === 'output' ? decodeSetup(answer.text) : []
-  } finally {
-    channel?.close()
-  }
+  using channel = await testbed.controllers.openChannel(node).catch(() => undefined)
+  const answer = await channel?.ask(script, limits).catch(() => undefined)
+  return answer?.kind === 'output' ? decodeSetup(answer.text) : []
 }
 
 /** Asks a controller for its setup. @param hasFailed also asks what is wrong with the services */

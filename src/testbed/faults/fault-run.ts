@@ -73,7 +73,7 @@ export const beginFaultRun = async (
     observer.users = users
     return new FaultRun({ testbed: { ...open, manifest }, values: study.values, observer, users, undoPoint })
   } catch (error) {
-    await open.close()
+    await open[Symbol.asyncDispose]()
     throw error
   }
 }
@@ -138,7 +138,7 @@ export class FaultRun {
     } finally {
       observer.stop()
       await users?.stop()
-      await testbed.close()
+      await testbed[Symbol.asyncDispose]()
       await noteActivity(testbed.home)
     }
   }

@@ -170,7 +170,10 @@ const runServices = async (context: ServeContext, manifest: TestbedManifest, sto
   const stopWatching = watchSleep((sleep) => {
     writeJson(home.sleep, sleep).catch(() => undefined)
     reach()
-      .then((controllers) => Promise.resolve(controllers.setClocks?.()).finally(() => controllers.close()))
+      .then(async (reached) => {
+        using controllers = reached
+        await controllers.setClocks?.()
+      })
       .catch((error: unknown) => log('clocks', reasonOf(error)))
   })
   try {
@@ -196,14 +199,10 @@ export const serveTestbed = async (context: ServeContext, signal: AbortSignal): 
   const { home, program } = context
   const manifest = await readManifest(home)
   if (manifest === undefined) return
-  const lock = await acquireServiceLock(home, manifest.id, program)
+  await using lock = await acquireServiceLock(home, manifest.id, program)
   if (lock === undefined) return
   const stop = new AbortController()
   signal.addEventListener('abort', () => stop.abort(), { once: true })
   if (signal.aborted) stop.abort()
-  try {
-    if ((await findWantedTestbed(home)) === manifest.id) await runServices(context, manifest, stop)
-  } finally {
-    await lock.release()
-  }
+  if ((await findWantedTestbed(home)) === manifest.id) await runServices(context, manifest, stop)
 }

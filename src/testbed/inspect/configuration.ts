@@ -19,20 +19,12 @@ export const fetchConfiguration = async (
   node: NodeName,
   probes: readonly ProbeId[]
 ): Promise<readonly ConfigurationFile[]> => {
-  let channel: Channel
-  try {
-    channel = await controllers.openChannel(node)
-  } catch {
-    // The checks already report that the controller does not answer.
-    return []
-  }
-  try {
-    const answer = await channel.ask(buildSetupScript(listPatterns(probes), 'files'), {
-      milliseconds: limit,
-      bytes: maxSetupBytes
-    })
-    return answer.kind === 'output' ? pickFiles(decodeSetup(answer.text)) : []
-  } finally {
-    channel.close()
-  }
+  using channel = await controllers.openChannel(node).catch(() => undefined)
+  // The checks already report that the controller does not answer.
+  if (channel === undefined) return []
+  const answer = await channel.ask(buildSetupScript(listPatterns(probes), 'files'), {
+    milliseconds: limit,
+    bytes: maxSetupBytes
+  })
+  return answer.kind === 'output' ? pickFiles(decodeSetup(answer.text)) : []
 }

@@ -13,10 +13,9 @@ export const findDamage = async (
   if ((await readLiveDrill(testbed.home)) !== undefined) return []
   const { controllers } = testbed
   const findOn = async (node: NodeName): Promise<readonly Damage[]> => {
-    const channel = await controllers.openChannel(node).catch(() => undefined)
+    using channel = await controllers.openChannel(node).catch(() => undefined)
     const script = buildDamageScript({ node, topology: controllers.identity.topology }, basePackages)
     const answer = await channel?.ask(script, { milliseconds: 3000 * getSlowness(testbed), bytes: 16_000 })
-    channel?.close()
     return answer?.kind === 'output' ? parseDamage(node, answer.text) : []
   }
   return (await Promise.all(nodes.map(findOn))).flat()

@@ -117,9 +117,9 @@ export class FactsReader {
   }
 
   /** A probe run under way gets no answer. It must not reopen a channel, which would keep the program running. */
-  close(): void {
+  [Symbol.dispose](): void {
     this.#isClosed = true
-    for (const channel of this.#channels.values()) channel.close()
+    for (const channel of this.#channels.values()) channel[Symbol.dispose]()
     this.#channels.clear()
   }
 
@@ -139,7 +139,7 @@ export class FactsReader {
       const answer = await channel.ask(script.text, { milliseconds, bytes: script.bytes })
       if (answer.kind === 'output') return { nonce: script.nonce, output: maskOutput(script, answer.text) }
       this.#channels.delete(node)
-      channel.close()
+      channel[Symbol.dispose]()
       if (answer.reason === 'time-out') return { reason: await this.#whyNot(node, 'time-out') }
     }
     return { reason: await this.#whyNot(node) }
@@ -151,7 +151,7 @@ export class FactsReader {
     const answer = (await channel?.ask(...query)) ?? { kind: 'silent', reason: 'closed' }
     if (answer.kind === 'output') return answer
     this.#channels.delete(node)
-    channel?.close()
+    channel?.[Symbol.dispose]()
     return answer
   }
 
@@ -161,7 +161,7 @@ export class FactsReader {
       const channel = await this.#controllers.openChannel(node)
       // The reader was closed while the channel was being opened.
       if (this.#isClosed) {
-        channel.close()
+        channel[Symbol.dispose]()
         return undefined
       }
       this.#channels.set(node, channel)

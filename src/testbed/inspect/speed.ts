@@ -35,8 +35,8 @@ export const parseSpeed = (printed: string): Speed | undefined => {
 }
 
 const ask = async (controllers: Controllers, node: NodeName, milliseconds: number): Promise<Speed | undefined> => {
-  const channel = await controllers.openChannel(node)
-  const answer = await channel.ask(speedScript, { milliseconds, bytes: 200 }).finally(() => channel.close())
+  using channel = await controllers.openChannel(node)
+  const answer = await channel.ask(speedScript, { milliseconds, bytes: 200 })
   return answer.kind === 'output' ? parseSpeed(answer.text) : undefined
 }
 

@@ -78,7 +78,7 @@ export class VitalsReader {
       bytes: 64_000
     })
     if (answer?.kind === 'output') return parseVitals(answer.text)
-    channel?.close()
+    channel?.[Symbol.dispose]()
     this.#channels.delete(node)
     return undefined
   }
@@ -89,8 +89,8 @@ export class VitalsReader {
     return new Map(all.flatMap(([node, vitals]) => (vitals === undefined ? [] : [[node, vitals] as const])))
   }
 
-  close(): void {
-    for (const channel of this.#channels.values()) channel.close()
+  [Symbol.dispose](): void {
+    for (const channel of this.#channels.values()) channel[Symbol.dispose]()
     this.#channels.clear()
   }
 

@@ -190,7 +190,7 @@ export class LiveCluster {
     const { controllers } = this.#options
     if (connection.channel === undefined) {
       // An error of the engine is no answer either.
-      connection.channel = await this.#within(controllers.openChannel(name), (late) => late.close()).catch(
+      connection.channel = await this.#within(controllers.openChannel(name), (late) => late[Symbol.dispose]()).catch(
         () => undefined
       )
       if (connection.channel === undefined) return undefined
@@ -315,7 +315,7 @@ export class LiveCluster {
   }
 
   #drop(connection: Connection): void {
-    connection.channel?.close()
+    connection.channel?.[Symbol.dispose]()
     connection.channel = undefined
   }
 

@@ -18,12 +18,8 @@ import { requireManifest, type TestbedContext } from './session.ts'
 export const fetchBelongings = async (context: TestbedContext, of?: TestbedManifest): Promise<readonly Belonging[]> => {
   const manifest = of ?? (await requireManifest(context))
   if (of === undefined) await requireOwnTestbed(context, manifest)
-  const controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
-  try {
-    return await controllers.belongings()
-  } finally {
-    controllers.close()
-  }
+  using controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
+  return await controllers.belongings()
 }
 
 /** Removes what is left of a testbed whose removal has begun. */
@@ -34,13 +30,9 @@ export const finishDestroy = async (context: TestbedContext, job: Job): Promise<
   await removeHostServices(home)
   if (manifest !== undefined) {
     const engine = await context.connect(manifest.engine)
-    const controllers = await engine.controllers(getTestbedIdentity(manifest))
-    try {
-      await engine.announcePrompt?.(controllers.identity, 'remove', job)
-      await controllers.remove(job)
-    } finally {
-      controllers.close()
-    }
+    using controllers = await engine.controllers(getTestbedIdentity(manifest))
+    await engine.announcePrompt?.(controllers.identity, 'remove', job)
+    await controllers.remove(job)
     await removeManifest(home)
     await rm(home.passedSetups, { recursive: true, force: true })
     await appendJournal(home, { event: 'lab-destroyed', id: manifest.id })
@@ -50,12 +42,8 @@ export const finishDestroy = async (context: TestbedContext, job: Job): Promise<
 
 /** Removes the testbed's machines and networks. The learner's progress stays in the journal. */
 export const destroyTestbed = async (context: TestbedContext, job: Job): Promise<void> => {
-  const lock = await acquireLock(context.home.lock, context.command)
-  try {
-    await requireOwnTestbed(context, await requireManifest(context))
-    await writePending(context.home, { action: 'destroy' })
-    await finishDestroy(context, job)
-  } finally {
-    await lock.release()
-  }
+  await using _lock = await acquireLock(context.home.lock, context.command)
+  await requireOwnTestbed(context, await requireManifest(context))
+  await writePending(context.home, { action: 'destroy' })
+  await finishDestroy(context, job)
 }

@@ -135,6 +135,6 @@ export const recoverManifest = async (
 /** Looks again whether the testbed is lost, because its home may have come back while the question was open. */
 export const removeLostTestbed = async (context: EngineAccess, id: string, job: Job): Promise<void> => {
   const { manifest } = await requireLostTestbed(context, id)
-  const controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
-  await controllers.remove(job).finally(() => controllers.close())
+  using controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
+  await controllers.remove(job)
 }

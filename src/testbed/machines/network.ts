@@ -89,9 +89,9 @@ export const examineNetwork = async ({ home, connect }: TestbedContext): Promise
   try {
     const manifest = await readManifest(home)
     if (manifest === undefined) return []
-    const controllers = await (await connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
+    using controllers = await (await connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
     const testbed = { home, manifest, controllers }
-    return (await Promise.all([tryNetwork(testbed), examinePorts(testbed)]).finally(() => controllers.close())).flat()
+    return (await Promise.all([tryNetwork(testbed), examinePorts(testbed)])).flat()
   } catch (error) {
     if (error instanceof QuorateError) return []
     throw error

@@ -19,9 +19,6 @@ export const prepareInTurn = async (
     job.report({ step: 'wait-for-image' })
     lock = await waitForMachineLock(purpose, job.signal)
   }
-  try {
-    await engine.prepare(release, job)
-  } finally {
-    await lock.release()
-  }
+  await using _lock = lock
+  await engine.prepare(release, job)
 }

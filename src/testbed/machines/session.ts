@@ -16,7 +16,7 @@ import { ensureHostServices, requestHostServices } from '../host-services/host-s
 import { openOwnHost } from '../host-services/own-host.ts'
 import { guessSlowness, readSlowness } from '../inspect/speed.ts'
 import { recoverTestbed } from '../snapshots/recover.ts'
-import { isRollbackDue, rollBack, type StateIntent } from '../snapshots/rollback.ts'
+import { isRollbackDue, restoreReturnPoint, type StateIntent } from '../snapshots/rollback.ts'
 import { noteOwner } from './lost.ts'
 import { requireOwnTestbed } from './ownership.ts'
 
@@ -35,11 +35,10 @@ export interface TestbedContext {
   readonly engine: EngineKind | undefined
 }
 
-export interface TestbedHandle extends Testbed {
+/** The disposal of a handle closes the connection, and releases the lock. */
+export interface TestbedHandle extends Testbed, AsyncDisposable {
   /** The value is true if the work of an interrupted command had to be finished first. */
   readonly hasRecovered: boolean
-  /** Closes the connection and releases the lock. */
-  close(): Promise<void>
 }
 
 /** Reads the manifest. @throws environment error `lab-absent`, or call error `lab-elsewhere` for another engine */
@@ -116,7 +115,7 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
       // A restore may have created another generation of a machine.
       controllers = controllers.withIdentity(getTestbedIdentity(manifest))
       if (await mustRollBack()) {
-        await rollBack(unmeasured(), intent, job)
+        await restoreReturnPoint(unmeasured(), intent, job)
         manifest = await requireManifest(context)
         controllers = controllers.withIdentity(getTestbedIdentity(manifest))
       }
@@ -138,8 +137,8 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
       host: openOwnHost(home, manifest, engine, program, job),
       hasRecovered: mustRecover,
       ...((how === 'to-replace' || how === 'to-switch') && { startHostServices }),
-      close: async () => {
-        controllers.close()
+      [Symbol.asyncDispose]: async () => {
+        controllers[Symbol.dispose]()
         await release()
       }
     }
@@ -156,10 +155,8 @@ export const withTestbed = async <T>(
   use: (testbed: TestbedHandle) => Promise<T>
 ): Promise<T> => {
   const testbed = await openTestbed(context, how, job)
-  try {
-    return await use(testbed)
-  } finally {
-    await testbed.close()
-    await noteActivity(context.home)
-  }
+  await using ending = new AsyncDisposableStack()
+  ending.defer(() => noteActivity(context.home))
+  ending.use(testbed)
+  return await use(testbed)
 }

@@ -25,16 +25,12 @@ type LabSurvey = Pick<StatusDocument, 'lab'> & Pick<Survey, 'damage'>
 const surveyLab = async (home: Home, engine: Engine, manifest: TestbedManifest | undefined): Promise<LabSurvey> => {
   if (manifest === undefined) return { lab: 'absent' }
   try {
-    const controllers = await engine.controllers(getTestbedIdentity(manifest))
-    try {
-      const lab = getTestbedState(await controllers.inspect())
-      if (lab !== 'running') return { lab }
-      // The first snapshot is the last step of the setup.
-      if (listAllSnapshots(manifest).length === 0) return { lab: 'partial' }
-      return { lab, damage: await findDamage({ home, manifest, controllers }) }
-    } finally {
-      controllers.close()
-    }
+    using controllers = await engine.controllers(getTestbedIdentity(manifest))
+    const lab = getTestbedState(await controllers.inspect())
+    if (lab !== 'running') return { lab }
+    // The first snapshot is the last step of the setup.
+    if (listAllSnapshots(manifest).length === 0) return { lab: 'partial' }
+    return { lab, damage: await findDamage({ home, manifest, controllers }) }
   } catch {
     // The engine does not answer, so no controller runs.
     return { lab: 'stopped' }

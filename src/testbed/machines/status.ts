@@ -77,19 +77,15 @@ export const readTestbedStatus = async (context: TestbedContext): Promise<Testbe
   const manifest = await requireManifest(context)
   await requireOwnTestbed(context, manifest)
   const engine = await context.connect(manifest.engine)
-  const controllers = await engine.controllers(getTestbedIdentity(manifest))
-  try {
-    const [nodes, pending] = await Promise.all([controllers.inspect(), readUnfinishedAction(context.home)])
-    const document = {
-      engine: manifest.engine,
-      release: manifest.release,
-      lab: getTestbedState(nodes),
-      nodes,
-      snapshots: summarizeSnapshots(manifest),
-      ...host
-    }
-    return { document, pending }
-  } finally {
-    controllers.close()
+  using controllers = await engine.controllers(getTestbedIdentity(manifest))
+  const [nodes, pending] = await Promise.all([controllers.inspect(), readUnfinishedAction(context.home)])
+  const document = {
+    engine: manifest.engine,
+    release: manifest.release,
+    lab: getTestbedState(nodes),
+    nodes,
+    snapshots: summarizeSnapshots(manifest),
+    ...host
   }
+  return { document, pending }
 }

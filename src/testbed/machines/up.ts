@@ -93,12 +93,8 @@ const planTestbed = async (
 }
 
 const hasBelongings = async (engine: Engine, manifest: TestbedManifest): Promise<boolean> => {
-  const controllers = await engine.controllers(getTestbedIdentity(manifest))
-  try {
-    return (await controllers.belongings()).length > 0
-  } finally {
-    controllers.close()
-  }
+  using controllers = await engine.controllers(getTestbedIdentity(manifest))
+  return (await controllers.belongings()).length > 0
 }
 
 /** Returns the known testbed, or a new one. A testbed that lost its addresses before its creation is planned again. */
@@ -204,53 +200,41 @@ export const bringUpTestbed = async (
   const { home } = context
   const fixed = isInDesk() && (['prefix', 'release', 'seed'] as const).find((option) => options[option] !== undefined)
   if (fixed) throw callError('desk-option', { option: `--${fixed}` })
-  const lock = await acquireLock(home.lock, context.command)
-  try {
-    if ((await readPending(home))?.action === 'destroy') await finishDestroy(context, job)
-    const known = await readManifest(home)
-    if (known !== undefined) {
-      await requireOwnTestbed(context, await requireManifest(context))
-      await checkOptions(context, known, options)
-    }
-    const kind = known?.engine ?? (await choose())
-    if (options.size !== undefined && !engines[kind].hasSizes)
-      throw callError('size-of-containers', { size: options.size })
-    const engine = await context.connect(kind)
-    if (options.box !== undefined) {
-      if (engine.takeBox === undefined) throw callError('box-of-containers', {})
-      if (known && listAllSnapshots(known).length > 0) throw callError('box-too-late', {})
-      await engine.takeBox(options.box, known?.release ?? options.release ?? (await chooseDebianRelease(context)), job)
-    } else if (known === undefined) {
-      // The box is checked before the manifest is written, because the advice may be to use another engine.
-      await engine.requireBox?.(
-        options.release ?? (await chooseDebianRelease(context)),
-        await readCourseBoxes(context),
-        job
-      )
-    }
-    const { manifest, claim } = await plan(context, kind, engine, known, options)
-    const controllers = await engine.controllers(getTestbedIdentity(manifest)).catch(async (error: unknown) => {
-      // The caller may start the engine and try again.
-      await claim?.release()
-      throw error
-    })
-    try {
-      let testbed: Testbed = { home, manifest, controllers, slowness: guessSlowness({ manifest }) }
-      const pending = await readPending(home)
-      if (pending !== undefined && pending.action !== 'destroy') {
-        await recoverTestbed(testbed, pending, 'keep', job)
-        testbed = { ...testbed, manifest: await requireManifest(context) }
-      }
-      const machines = await controllers.inspect()
-      await createMissing(engine, testbed, machines, job)
-      await requireOwnTestbed(context, testbed.manifest)
-      await noteOwner(context)
-      return await startTestbed(context, await guessFirstSlowness(testbed), machines, job)
-    } finally {
-      controllers.close()
-      await claim?.release()
-    }
-  } finally {
-    await lock.release()
+  await using _lock = await acquireLock(home.lock, context.command)
+  if ((await readPending(home))?.action === 'destroy') await finishDestroy(context, job)
+  const known = await readManifest(home)
+  if (known !== undefined) {
+    await requireOwnTestbed(context, await requireManifest(context))
+    await checkOptions(context, known, options)
   }
+  const kind = known?.engine ?? (await choose())
+  if (options.size !== undefined && !engines[kind].hasSizes)
+    throw callError('size-of-containers', { size: options.size })
+  const engine = await context.connect(kind)
+  if (options.box !== undefined) {
+    if (engine.takeBox === undefined) throw callError('box-of-containers', {})
+    if (known && listAllSnapshots(known).length > 0) throw callError('box-too-late', {})
+    await engine.takeBox(options.box, known?.release ?? options.release ?? (await chooseDebianRelease(context)), job)
+  } else if (known === undefined) {
+    // The box is checked before the manifest is written, because the advice may be to use another engine.
+    await engine.requireBox?.(
+      options.release ?? (await chooseDebianRelease(context)),
+      await readCourseBoxes(context),
+      job
+    )
+  }
+  const { manifest, claim } = await plan(context, kind, engine, known, options)
+  await using _claim = claim
+  using controllers = await engine.controllers(getTestbedIdentity(manifest))
+  let testbed: Testbed = { home, manifest, controllers, slowness: guessSlowness({ manifest }) }
+  const pending = await readPending(home)
+  if (pending !== undefined && pending.action !== 'destroy') {
+    await recoverTestbed(testbed, pending, 'keep', job)
+    testbed = { ...testbed, manifest: await requireManifest(context) }
+  }
+  const machines = await controllers.inspect()
+  await createMissing(engine, testbed, machines, job)
+  await requireOwnTestbed(context, testbed.manifest)
+  await noteOwner(context)
+  return await startTestbed(context, await guessFirstSlowness(testbed), machines, job)
 }

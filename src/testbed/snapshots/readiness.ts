@@ -30,13 +30,9 @@ export const withReaders = async <T>(
   ask: (readers: { readonly vitals: VitalsReader; readonly facts: FactsReader }) => Promise<T>
 ): Promise<T> => {
   const [{ controllers }, slowness] = [testbed, getSlowness(testbed)]
-  const readers = { vitals: new VitalsReader(controllers, slowness), facts: new FactsReader(controllers, slowness) }
-  try {
-    return await ask(readers)
-  } finally {
-    readers.vitals.close()
-    readers.facts.close()
-  }
+  using vitals = new VitalsReader(controllers, slowness)
+  using facts = new FactsReader(controllers, slowness)
+  return await ask({ vitals, facts })
 }
 
 /**
@@ -109,10 +105,9 @@ const hasSystemd = ({ systemState }: Vitals): boolean => !['offline', 'unknown']
 
 /** Finds the units that hold up a controller. @throws environment error `apparmor-switch` */
 const findTroubledUnits = async (testbed: Testbed, node: NodeName): Promise<readonly string[]> => {
-  const channel = await testbed.controllers.openChannel(node).catch(() => undefined)
+  using channel = await testbed.controllers.openChannel(node).catch(() => undefined)
   const limits = { milliseconds: 10_000 * getSlowness(testbed), bytes: 64_000 }
   const answer = await channel?.ask(`${signalTrial}\n${unitStatusScript}`, limits)
-  channel?.close()
   const printed = answer?.kind === 'output' ? answer.text : ''
   if (areSignalsDenied(printed)) throw environmentError('apparmor-switch', {})
   return listTroubledUnits(printed).slice(0, 4)

@@ -8,7 +8,7 @@ import { FailedStarts } from '../experiment/failed-starts.ts'
 import { reviveMachines } from '../experiment/machine-faults.ts'
 import { undoSteps } from '../experiment/undo.ts'
 import { finishRebuild } from './rebuild.ts'
-import { isRollbackDue, rollBack, type StateIntent } from './rollback.ts'
+import { isRollbackDue, restoreReturnPoint, type StateIntent } from './rollback.ts'
 import { recoverSnapshots } from './snapshots.ts'
 
 /** The cluster gets this many milliseconds after an interrupted experiment. The checks report what is not back. */
@@ -49,7 +49,7 @@ export const recoverTestbed = async (
     (await readLiveDrill(testbed.home)) === undefined
   ) {
     job.report({ step: 'recover' })
-    return rollBack(testbed, 'repair', job)
+    return restoreReturnPoint(testbed, 'repair', job)
   }
   // The rollback of a grade follows, and takes the faults away.
   if (

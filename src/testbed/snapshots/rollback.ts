@@ -76,7 +76,7 @@ const restoreOnce = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job):
 }
 
 /** Rolls the controllers back if that is due. With the intent `replace`, only a workspace that was left is restored. */
-export const rollBack = async (visited: Testbed, intent: StateIntent, job: Job): Promise<void> => {
+export const restoreReturnPoint = async (visited: Testbed, intent: StateIntent, job: Job): Promise<void> => {
   const { returnTo } = visited.manifest
   const testbed = returnTo === undefined ? visited : await moveToWorkspace(visited, returnTo)
   const snapshot = findReturnPoint(testbed.manifest.snapshots)
@@ -116,8 +116,9 @@ export const withRollback = async <T>(
   try {
     return await work(saved)
   } finally {
-    await rollBack(await reloadManifest(saved), 'keep', { ...job, signal: new AbortController().signal }).catch(
-      (error: unknown) => onTrouble(toQuorateError(error, testbed.home.folder))
-    )
+    await restoreReturnPoint(await reloadManifest(saved), 'keep', {
+      ...job,
+      signal: new AbortController().signal
+    }).catch((error: unknown) => onTrouble(toQuorateError(error, testbed.home.folder)))
   }
 }

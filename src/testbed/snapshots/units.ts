@@ -40,9 +40,8 @@ export const parseUnits = (printed: string, hasPacemaker: boolean): readonly Uni
 }
 
 const ask = async (testbed: Testbed, node: NodeName, script: string): Promise<string | undefined> => {
-  const channel = await testbed.controllers.openChannel(node).catch(() => undefined)
+  using channel = await testbed.controllers.openChannel(node).catch(() => undefined)
   const answer = await channel?.ask(script, { milliseconds: 20_000 * getSlowness(testbed), bytes: 200_000 })
-  channel?.close()
   return answer?.kind === 'output' ? answer.text : undefined
 }
 

@@ -128,25 +128,21 @@ const provideOn = async (
     nodes.map((node) => demand(controllers, node, 'cat /var/lib/dpkg/status', { signal }))
   )
   // `verify --record` shares this folder with the learner's testbed, and each fetch replaces the archive in it.
-  const lock = await waitForMachineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
-  try {
-    for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
-      const order = { target, packages: lab.packages, installed, folder, mirror: findNamedMirror(process.env) }
-      const fetchThere = (): Promise<string> => fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
-      // Without the keys of Debian, the apt of this machine cannot verify the packages.
-      const archive = await (manifest.engine === 'vagrant' && !existsSync(keyring)
-        ? fetchThere()
-        : fetchPackages(order, job)
-      ).catch((error: unknown) => {
-        const lacksApt = error instanceof QuorateError && error.code === 'lab-packages-need-apt'
-        // Containers have no way to the internet.
-        if (!lacksApt || manifest.engine !== 'vagrant') throw error
-        return fetchThere()
-      })
-      await copy(archive, alike)
-      await rm(archive)
-    }
-  } finally {
-    await lock.release()
+  await using _lock = await waitForMachineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
+  for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
+    const order = { target, packages: lab.packages, installed, folder, mirror: findNamedMirror(process.env) }
+    const fetchThere = (): Promise<string> => fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
+    // Without the keys of Debian, the apt of this machine cannot verify the packages.
+    const archive = await (manifest.engine === 'vagrant' && !existsSync(keyring)
+      ? fetchThere()
+      : fetchPackages(order, job)
+    ).catch((error: unknown) => {
+      const lacksApt = error instanceof QuorateError && error.code === 'lab-packages-need-apt'
+      // Containers have no way to the internet.
+      if (!lacksApt || manifest.engine !== 'vagrant') throw error
+      return fetchThere()
+    })
+    await copy(archive, alike)
+    await rm(archive)
   }
 }

@@ -14,7 +14,7 @@ import { noteOwner } from '../machines/lost.ts'
 import { requireManifest, type TestbedContext, withTestbed } from '../machines/session.ts'
 import { dropParkedMemory } from '../snapshots/parked-memory.ts'
 import { dropWorkspace, findLastHomework } from '../snapshots/parking.ts'
-import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
+import { moveToWorkspace, restoreReturnPoint } from '../snapshots/rollback.ts'
 import { nameWorkspace } from '../snapshots/room.ts'
 import { deleteDroppedSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
 import { saveLeftPoint } from '../snapshots/undo-points.ts'
@@ -37,7 +37,7 @@ const moveFrom = async (left: Testbed, id: string, job: Job, returnTo?: string):
 
 /** Restores a parked workspace in the state in which the learner has left it. */
 export const resumeWorkspace = async (open: Testbed, id: string, job: Job, how: Leaving = 'save'): Promise<void> =>
-  rollBack(await moveFrom(await leave(open, how, job), id, job), 'keep', job)
+  restoreReturnPoint(await moveFrom(await leave(open, how, job), id, job), 'keep', job)
 
 interface NewWorkspace {
   readonly id: string

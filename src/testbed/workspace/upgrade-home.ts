@@ -128,20 +128,16 @@ const movePassedSetups = async (home: Home, manifest: TestbedManifest): Promise<
 /** Upgrades a home of version 1. The manifest is written last, so the next call repeats an interrupted upgrade. */
 export const upgradeHome = async (home: Home, courseFolder: string): Promise<void> => {
   if ((await readManifest(home))?.version !== 1) return
-  const lock = await waitForLock(home.lock, 'upgrade')
-  try {
-    const [course, stored, lines] = await Promise.all([
-      loadCourse(courseFolder, { folder: home.cache, version }),
-      readManifest(home),
-      readAllLines(home)
-    ])
-    if (stored?.version !== 1) return
-    const { manifest, events } = upgradeManifest(course, stored, lines)
-    await upgradeHandIn(home, manifest)
-    await movePassedSetups(home, manifest)
-    await appendJournal(home, ...events)
-    await writeManifest(home, manifest)
-  } finally {
-    await lock.release()
-  }
+  await using _lock = await waitForLock(home.lock, 'upgrade')
+  const [course, stored, lines] = await Promise.all([
+    loadCourse(courseFolder, { folder: home.cache, version }),
+    readManifest(home),
+    readAllLines(home)
+  ])
+  if (stored?.version !== 1) return
+  const { manifest, events } = upgradeManifest(course, stored, lines)
+  await upgradeHandIn(home, manifest)
+  await movePassedSetups(home, manifest)
+  await appendJournal(home, ...events)
+  await writeManifest(home, manifest)
 }

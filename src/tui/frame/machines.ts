@@ -57,7 +57,7 @@ export const createAccess = (connect: (report: Report) => Promise<TestbedConnect
       update(undefined)
       // A testbed that could not be reached has no connection to close.
       const made = await dropped?.catch(() => undefined)
-      await made?.close()
+      await made?.[Symbol.asyncDispose]()
     }
   }
 }

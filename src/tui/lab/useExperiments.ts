@@ -49,11 +49,10 @@ export const useExperiments = (lab: CourseLab): Experiments => {
       setRunning({ check, now: check, begun: 0, sentences: {}, elapsed: 0, isStopping: false })
       onBegin(check)
       const machines = await ui.machines.get()
-      const report = await machines.experiment(lab, check, ui.language.locale, signal, onEvent, passed)
-      const result = report.labs.find(({ id }) => id === lab.id)
-      if (result !== undefined) known = updateExperiments(lab, known, result)
+      const run = await machines.experiment(lab, check, ui.language.locale, signal, onEvent, passed)
+      known = updateExperiments(lab, known, run.result)
       setResults(known)
-      await machines.note(report)
+      await run.note()
       ui.refreshProgress()
       const { outcome } = known.find(({ id }) => id === `${lab.id}.${check.id}`) ?? {}
       if (signal.aborted || outcome !== 'pass') return

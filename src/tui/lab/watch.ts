@@ -1,9 +1,9 @@
-import { internalError } from '../../base/errors.ts'
 import type { Report } from '../../base/job.ts'
 import type { LabResult, Remark } from '../../checks/judge/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { watchChecks } from '../../testbed/actions/watch.ts'
+import { WatchedRuns } from '../../testbed/actions/watch.ts'
+import type { LabRun } from '../../testbed/connection/connection.ts'
 import type { MachineAccess } from '../frame/machines.ts'
 import type { Trigger } from '../frame/trigger.ts'
 
@@ -50,61 +50,59 @@ export const chooseCheckPause = (quiet: number, shortest: number): number =>
   Math.min(30 * shortest, Math.max(shortest, quiet / 2))
 
 /** Opens a lab and runs its checks in a loop until the signal aborts. */
-export const watchLab = (watch: Watch): Promise<void> => {
+export const watchLab = async (watch: Watch): Promise<void> => {
   const { machines, lab, locale, pause, recheck, isTyping, signal } = watch
+  const runs = new WatchedRuns()
   let isBegun = false
-  let isOverloaded = false
   let changedAt = performance.now()
   let reviewedAt = 0
   let isReviewing = false
-  const run = async () => {
-    const reached = await machines.get()
-    if (!isBegun && !signal.aborted) await reached.begin(lab, watch.onKeeping, watch.onPackages)
+
+  /** The next run does not wait for the remarks. If the search for them fails, the checks will say why. */
+  const showRemarks = async (run: LabRun): Promise<void> => {
+    if (run.result.outcome !== 'pass' || !watch.onRemarks || isReviewing || reviewedAt >= changedAt) return
+    isReviewing = true
+    reviewedAt = performance.now()
+    await run
+      .findRemarks()
+      .then(watch.onRemarks)
+      .catch(() => undefined)
+    isReviewing = false
+  }
+
+  const checkOnce = async (): Promise<void> => {
+    const connection = await machines.get()
+    if (!isBegun && !signal.aborted) await connection.begin(lab, watch.onKeeping, watch.onPackages)
     isBegun = true
     signal.throwIfAborted()
     const [began, count] = [Date.now(), recheck.getCount()]
-    const report = await reached.check(lab, locale, signal)
-    const result = report.labs.find(({ id }) => id === lab.id)
-    if (result === undefined) throw internalError(`no result for the lab ${lab.id}`)
-    isOverloaded = reached.live.getSnapshot().isOverloaded === true
-    return { reached, report, result, began, count }
-  }
-  return watchChecks<Awaited<ReturnType<typeof run>>>({
-    signal,
-    run,
-    isOverloaded: () => isOverloaded,
-    onResult: ({ result, began, count }, doubtful) =>
-      watch.onResult(result, { began, isOutdated: count !== recheck.getCount(), doubtful }),
-    note: async ({ reached, report }) => {
-      const isNoted = await reached.note(report)
+    const run = await connection.check(lab, locale, signal)
+    signal.throwIfAborted()
+    const doubtful = runs.listDoubtful(run.result.checks, connection.live.getSnapshot().isOverloaded === true)
+    watch.onResult(run.result, { began, isOutdated: count !== recheck.getCount(), doubtful })
+    if (doubtful.length > 0) return
+    await runs.count(run.result.checks, async () => {
+      const isNoted = await run.note()
       changedAt = performance.now()
       watch.onNoted()
       return isNoted
-    },
-    onDone: ({ reached, report, result }) => {
-      if (result.outcome !== 'pass' || !watch.onRemarks || isReviewing || reviewedAt >= changedAt) return false
-      isReviewing = true
-      reviewedAt = performance.now()
-      // The next run does not wait for the review. If the review fails, the checks will say why.
-      void reached
-        .review(lab, report)
-        .then(({ labs }) => watch.onRemarks?.(labs.flatMap(({ remarks = [] }) => remarks)))
-        .catch(() => undefined)
-        .finally(() => {
-          isReviewing = false
-        })
-      return false
-    },
-    onProblem: async (error) => {
+    })
+    void showRemarks(run)
+  }
+
+  while (!signal.aborted) {
+    try {
+      await checkOnce()
+    } catch (error) {
+      if (signal.aborted) return
+      runs.forgetNote()
       watch.onProblem(error)
       changedAt = performance.now()
       await machines.drop().catch(() => undefined)
-    },
-    wait: async () => {
-      let hasFired = await recheck.wait(chooseCheckPause(performance.now() - changedAt, pause), signal)
-      // A run of checks makes typing slow. The end of the typed command fires the trigger.
-      while (!hasFired && isTyping() && !signal.aborted) hasFired = await recheck.wait(postponement, signal)
-      if (hasFired) changedAt = performance.now()
     }
-  })
+    let hasFired = await recheck.wait(chooseCheckPause(performance.now() - changedAt, pause), signal)
+    // A run of checks makes typing slow. The end of the typed command fires the trigger.
+    while (!hasFired && isTyping() && !signal.aborted) hasFired = await recheck.wait(postponement, signal)
+    if (hasFired) changedAt = performance.now()
+  }
 }

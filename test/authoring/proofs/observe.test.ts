@@ -20,7 +20,10 @@ const factorsOf = async (slownessAtStart: number, outcome: 'pass' | 'error') => 
   const controllers = {
     identity: { topology: buildTopology(defaultPrefix) },
     stateOf: async () => 'running',
-    openChannel: async () => ({ ask: async () => ({ kind: 'output', text: '0.180 0.030 0.030' }), close: () => {} })
+    openChannel: async () => ({
+      ask: async () => ({ kind: 'output', text: '0.180 0.030 0.030' }),
+      [Symbol.dispose]: () => {}
+    })
   }
   const home = locateHome({ QUORATE_HOME: folderWith({}) })
   const context = {

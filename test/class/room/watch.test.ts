@@ -43,7 +43,7 @@ const openDesk = async (change = (settings: string): string => settings) => {
   await shows(learner, 'desk:')
   const connect = (): Channel => {
     const channel = openChannelOver(startPiped('sh', [], env))
-    onTestFinished(channel.close)
+    onTestFinished(channel[Symbol.dispose])
     return channel
   }
   /** Runs a command as the learner, and waits for its end. Keys that came before it have arrived by then. */

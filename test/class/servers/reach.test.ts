@@ -75,7 +75,7 @@ describe('a server with another certificate than the pinned one', () => {
         project: 'p',
         member: 'm1'
       })
-      return client.get('/1.0').finally(() => client.close())
+      return client.get('/1.0').finally(() => client[Symbol.dispose]())
     }
     await expect(ask(other)).rejects.toThrow()
     expect(await ask(certificate)).toBe('hello')

@@ -19,7 +19,7 @@ beforeEach(async () => {
   client = new LxdClient({ socketPath: engine.socketPath, project: 'quorate' })
 })
 afterEach(async () => {
-  client.close()
+  client[Symbol.dispose]()
   await engine.stop()
 })
 
@@ -122,7 +122,7 @@ it('a connection that the daemon has closed causes no failure, and no change is 
       'PUT /1.0/projects/one'
     ])
   } finally {
-    own.close()
+    own[Symbol.dispose]()
     await daemon.stop()
   }
 })

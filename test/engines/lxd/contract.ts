@@ -46,7 +46,7 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
     client = new LxdClient({ socketPath: daemon.socketPath, project: 'quorate' })
     controllers = new LxdControllers(client, identity, () => readRecipe(client, daemon.hash))
   })
-  afterAll(() => client?.close())
+  afterAll(() => client?.[Symbol.dispose]())
 
   const levels = async () => {
     const environment = { LXD_SOCKET: daemon.socketPath, INCUS_SOCKET: daemon.socketPath }

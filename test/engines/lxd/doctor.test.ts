@@ -568,7 +568,7 @@ describe('advice with a folder', () => {
     const client = new LxdClient({ socketPath: engine.socketPath, project: 'quorate' })
     vi.spyOn(client, 'change').mockRejectedValue(new EngineRefusal(500, 'Cannot remove a volume that has snapshots'))
     const error = await failureOf(
-      removeInstance(client, `template-${hash}`, job().signal).finally(() => client.close())
+      removeInstance(client, `template-${hash}`, job().signal).finally(() => client[Symbol.dispose]())
     )
     expect(error.render(en).fix).toContain(
       `${machine.environment['LXD_DIR']}/storage-pools/quorate/containers-snapshots/quorate_template-${hash}`

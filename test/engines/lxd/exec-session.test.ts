@@ -40,7 +40,7 @@ const closeWhileRunning = async (endsAt: 'hang-up' | 'kill' | 'nothing'): Promis
   const client = new LxdClient({ socketPath, project: 'quorate' })
   const { ended } = await client.startSession('one', ['sh'])
   const response = await asked.promise
-  client.close()
+  client[Symbol.dispose]()
   const [exitCode] = await Promise.all([ended.catch(() => undefined), once(response, 'close')])
   return [...seen, exitCode === undefined ? 'result given up' : 'result read']
 }
@@ -78,7 +78,7 @@ it('a command that a slow daemon has cancelled, although it accepted the streams
   await once(server.listen(socketPath), 'listening')
   const client = new LxdClient({ socketPath, project: 'quorate' })
   onTestFinished(() => {
-    client.close()
+    client[Symbol.dispose]()
     server.close()
   })
   const { ended } = await client.startSession('one', ['true'])

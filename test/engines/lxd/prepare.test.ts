@@ -67,7 +67,7 @@ const run = async (recipe: string = hash, how: Job = quiet(), on: FakeEngine = e
   try {
     await prepareLxd(preparation, how)
   } finally {
-    client.close()
+    client[Symbol.dispose]()
   }
 }
 
@@ -76,7 +76,7 @@ const isReady = async (recipe: string): Promise<boolean> => {
   try {
     return await isTemplateReady(client, recipe)
   } finally {
-    client.close()
+    client[Symbol.dispose]()
   }
 }
 
@@ -256,7 +256,7 @@ describe('the self-test of the template', () => {
     engine.outputs = { 'signals denied': 'signals denied\n', 'Usage: self-test.sh': 'end\n' }
     await run()
     const client = new LxdClient({ socketPath: engine.socketPath, project: 'quorate' })
-    const { inherited } = await readRecipe(client, hash).finally(() => client.close())
+    const { inherited } = await readRecipe(client, hash).finally(() => client[Symbol.dispose]())
     expect(inherited?.['raw.apparmor']).toContain('signal peer="@{profile_name}//&**",')
     expect(template()?.config['raw.apparmor']).toBe('')
   })

@@ -189,7 +189,7 @@ describe('a channel', () => {
     const limits = { milliseconds: 20_000, bytes: 100 }
     expect(await channel.ask('echo one', limits)).toEqual({ kind: 'output', text: 'one\n' })
     expect(await channel.ask('echo two', limits)).toEqual({ kind: 'output', text: 'two\n' })
-    channel.close()
+    channel[Symbol.dispose]()
   })
 })
 

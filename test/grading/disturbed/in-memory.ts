@@ -83,7 +83,12 @@ vi.mock('../../../src/testbed/checking/checker.ts', () => {
     })
     return { id: lab.id, ...sumUp(checks), checks }
   }
-  return { openChecker: () => ({ check: async (labs: CourseLab[]) => reportLabs(labs.map(resultOf), 0), close() {} }) }
+  return {
+    openChecker: () => ({
+      check: async (labs: CourseLab[]) => reportLabs(labs.map(resultOf), 0),
+      [Symbol.dispose]() {}
+    })
+  }
 })
 vi.mock('../../../src/grading/hand-in/submit.ts', () => ({
   collectSubmission: async (parts: SubmissionParts) => {

@@ -24,7 +24,7 @@ it.each([
   const controllers = {
     identity: getTestbedIdentity(manifest),
     stateOf: async () => 'running',
-    openChannel: async () => ({ ask, close: () => undefined })
+    openChannel: async () => ({ ask, [Symbol.dispose]: () => undefined })
   } as unknown as Controllers
   const labs = ids.map((id) => requireCourseLab(study.course, id))
   const checker = openChecker({ home, manifest, controllers }, study, 'en')

@@ -64,7 +64,7 @@ const controllers: Controllers = {
   snapshots: { keys: unused, save: unused, restore: unused, delete: unused },
   space: unused,
   withIdentity: unused,
-  close: unused
+  [Symbol.dispose]: unused
 }
 
 type Written = Partial<ExperimentStep> & { readonly run: string }

@@ -50,7 +50,7 @@ const lab = (): Testbed => {
           text: `file ${hex(path)} ${hex('640 root:nova')} ${hex(files[node])}\nfirewall ${hex(rules[node] ?? '')}\n`
         } as const
       },
-      close: () => undefined
+      [Symbol.dispose]: () => undefined
     })
   }
   return { home, manifest, controllers }

@@ -18,7 +18,7 @@ const remarksOn = async (change: Partial<CourseLab>) => {
   const ask = async (script: string) => ({ kind: 'output', text: script.includes('dpkg-deb') ? '' : text }) as const
   const controllers = {
     ...new Machines().bound(getTestbedIdentity(manifest)),
-    openChannel: async () => ({ ask, close: () => undefined })
+    openChannel: async () => ({ ask, [Symbol.dispose]: () => undefined })
   }
   const study = await openStudy(home, 'labs')
   const lab = { ...requireCourseLab(study.course, 'memcached'), ...change }

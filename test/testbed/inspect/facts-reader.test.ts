@@ -60,7 +60,10 @@ const controllersOf = (probe: RecordedProbe, change = (text: string): string => 
       size: 'small',
       generations: { controller1: 1, controller2: 1, controller3: 1 }
     },
-    openChannel: async (node): Promise<Channel> => ({ ask: async (script) => answer(node, script), close: () => {} }),
+    openChannel: async (node): Promise<Channel> => ({
+      ask: async (script) => answer(node, script),
+      [Symbol.dispose]: () => {}
+    }),
     stateOf: async () => 'running'
   }
   return { asked, silent, reader: new FactsReader(controllers, 1) }
@@ -170,7 +173,7 @@ describe('a reader that is closed', () => {
             asked += 1
             return asked > 1 || wait === 'to-open' ? closed : { kind: 'output', text: '' }
           },
-          close: () => {
+          [Symbol.dispose]: () => {
             open.delete(channel)
             close({ kind: 'silent', reason: 'closed' })
           }
@@ -189,7 +192,7 @@ describe('a reader that is closed', () => {
     // Channels that are open from the last look are what another one begins with.
     if (wait === 'to-answer') await look()
     const looked = look()
-    reader.close()
+    reader[Symbol.dispose]()
     say()
     const { facts } = await looked
     expect(open.size).toBe(0)

@@ -19,7 +19,7 @@ describe('the speed of a controller', () => {
   it('is what it is now, not what it was when the lab was made, and is measured once a minute', async () => {
     const home = locateHome({ QUORATE_HOME: folderWith({}) })
     const times = ['0.030 0.015 0.015', '0.600 0.300 0.300']
-    const channel = { ask: async () => ({ kind: 'output', text: times.shift() }), close: () => undefined }
+    const channel = { ask: async () => ({ kind: 'output', text: times.shift() }), [Symbol.dispose]: () => undefined }
     const controllers = { stateOf: async () => 'running', openChannel: async () => channel } as unknown as Controllers
     const testbed = { home, controllers, manifest: { ...createManifest('lxd', '10.77'), slowness: 18 } }
     expect([await readSlowness(testbed), await readSlowness(testbed)]).toEqual([1, 1])

@@ -63,7 +63,7 @@ const pretend = () => {
           }
         })
       },
-      close: () => {
+      [Symbol.dispose]: () => {
         open.delete(channel)
         for (const settle of waiting) settle({ kind: 'silent', reason: 'closed' })
       }
@@ -289,7 +289,7 @@ describe('the live cluster', () => {
   it('tries once more where a channel has closed', async () => {
     const { open, node, log, kinds } = start()
     await pass(1500)
-    for (const channel of open) channel.close()
+    for (const channel of open) channel[Symbol.dispose]()
     await pass(2000)
     expect(nodeNames.map((name) => node(name).kind)).toEqual(['answering', 'answering', 'answering'])
     expect(log.opened).toBe(6)
@@ -330,7 +330,7 @@ describe('the live cluster', () => {
     await pass(1500)
     behaviour.controller1 = 'says nothing'
     behaviour.controller2 = 'hangs at the door'
-    for (const channel of [...open].slice(1, 2)) channel.close()
+    for (const channel of [...open].slice(1, 2)) channel[Symbol.dispose]()
     await pass(1500)
     stop.abort()
     await run

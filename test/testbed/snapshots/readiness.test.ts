@@ -47,7 +47,7 @@ const labWith = (vitals: () => readonly string[], slowness = 1, printed = '') =>
       const isForVitals = !/^(systemctl show -p Id|crm_)/.test(script)
       return { kind: 'output' as const, text: isForVitals ? ['controller2', 'id', ...vitals()].join('\n') : printed }
     },
-    close() {}
+    [Symbol.dispose]() {}
   }
   const testbed: Testbed = {
     home: locateHome({ QUORATE_HOME: '/dev/null/home' }),

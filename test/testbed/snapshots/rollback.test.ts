@@ -16,7 +16,7 @@ import {
 import { readPending, writePending } from '../../../src/progress/store/pending.ts'
 import type { Testbed } from '../../../src/progress/store/testbed.ts'
 import { recoverTestbed } from '../../../src/testbed/snapshots/recover.ts'
-import { isRollbackDue, rollBack, withRollback } from '../../../src/testbed/snapshots/rollback.ts'
+import { isRollbackDue, restoreReturnPoint, withRollback } from '../../../src/testbed/snapshots/rollback.ts'
 import { saveSnapshot } from '../../../src/testbed/snapshots/snapshots.ts'
 import { Machines } from '../refusing.ts'
 
@@ -79,13 +79,13 @@ describe('the state of the controllers', () => {
     manifest = await saveSnapshot(open(), gradePoint, job())
     const saved = { workspace: manifest.workspace, key: manifest.snapshots[0]!.key, checksum: '', results: {} }
     await writeHandIn(home, { labs: [], startedAt: new Date().toISOString(), graded: [saved] })
-    await rollBack(open(), 'replace', job())
+    await restoreReturnPoint(open(), 'replace', job())
     expect((await readManifest(home))?.snapshots).toMatchObject([{ name: handInPoint, key: saved.key }])
   })
 
   it('of a workspace that was left is restored also by a command that will replace it', async () => {
     manifest = await saveSnapshot(open(), leftPoint, job())
-    await rollBack(open(), 'replace', job())
+    await restoreReturnPoint(open(), 'replace', job())
     expect([restores(), await leftBehind()]).toEqual([3, false])
   })
 
@@ -117,7 +117,11 @@ describe('the state of the controllers', () => {
       machines.calls.length = 0
       const left = (await readManifest(home)) ?? manifest
       expect(isRollbackDue(left)).toBe(true)
-      await rollBack({ home, manifest: left, controllers: machines.bound(getTestbedIdentity(left)) }, use, job())
+      await restoreReturnPoint(
+        { home, manifest: left, controllers: machines.bound(getTestbedIdentity(left)) },
+        use,
+        job()
+      )
       expect(restores()).toBe(use === 'keep' ? 3 : 0)
       expect(await leftBehind()).toBe(false)
     }

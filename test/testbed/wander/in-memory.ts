@@ -180,7 +180,7 @@ vi.mock('../../../src/testbed/inspect/facts-reader.ts', () => ({
     async askOpen() {
       return { kind: 'output', text: '' }
     }
-    close() {}
+    [Symbol.dispose]() {}
   }
 }))
 vi.mock('../../../src/base/pause.ts', () => ({

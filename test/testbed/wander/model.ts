@@ -116,13 +116,9 @@ const open =
   async (model, { context }) => {
     const { signal } = new AbortController()
     const lab = requireCourseLab((await openStudy(context.home, courseFolder)).course, id)
-    const connection = await connectTestbed(context, courseFolder, { report: () => undefined, signal })
-    try {
-      await connection.begin(lab, () => undefined)
-      await connection.note(await connection.check(lab, 'en', signal))
-    } finally {
-      await connection.close()
-    }
+    await using connection = await connectTestbed(context, courseFolder, { report: () => undefined, signal })
+    await connection.begin(lab, () => undefined)
+    await (await connection.check(lab, 'en', signal)).note()
     model.unseen.delete(id)
     return undefined
   }

@@ -99,7 +99,7 @@ const withOpenTestbed = (use: (testbed: Testbed) => Promise<number>) => async ()
     'to-read',
     { report: () => undefined, signal: new AbortController().signal }
   )
-  return use(testbed).finally(() => testbed.close())
+  return use(testbed).finally(() => testbed[Symbol.asyncDispose]())
 }
 
 const common = { ...onWholeCourse, isAlone: true, unit: 'ms', isLong: true, needsLab: true } as const

@@ -78,7 +78,7 @@ const doPage = async (
     const report = await checkAfter(run, open, lab, done, pace === impatient ? forLearner : {})
     return { report, commandLog: await readCommandLog(open), inventory: await takeInventory(open, lab) }
   } finally {
-    await learner.close()
+    await learner[Symbol.asyncDispose]()
   }
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { CheckReport } from '../../../src/checks/judge/outcome.ts'
+import type { LabResult } from '../../../src/checks/judge/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
-import type { TestbedConnection } from '../../../src/testbed/connection/connection.ts'
+import type { LabRun, TestbedConnection } from '../../../src/testbed/connection/connection.ts'
 import { noSnapshot } from '../../../src/testbed/live/live-snapshot.ts'
 import { createAccess } from '../../../src/tui/frame/machines.ts'
 import { makeTrigger } from '../../../src/tui/frame/trigger.ts'
@@ -17,7 +17,7 @@ const noLive = {
 
 const lab = { id: 'galera' } as CourseLab
 
-const reportOf = (...outcomes: readonly CheckReport['outcome'][]): CheckReport => {
+const resultOf = (...outcomes: readonly LabResult['outcome'][]): LabResult => {
   const checks = outcomes.map((outcome, index) => ({
     id: `galera.${index}`,
     task: 'look',
@@ -27,13 +27,15 @@ const reportOf = (...outcomes: readonly CheckReport['outcome'][]): CheckReport =
     possible: 1,
     durationMs: 0
   }))
-  const result = { outcome: 'fail', points: 0, possible: 1 } as const
-  return { ...result, durationMs: 0, labs: [{ ...result, id: 'galera', checks }] }
+  return { id: 'galera', outcome: 'fail', points: 0, possible: 1, checks }
 }
 
 /** Watches with machines that do as they are told, until something has happened; what happened, in order. */
 const watch = async (
-  machines: Partial<TestbedConnection>,
+  {
+    check = async () => resultOf('fail'),
+    live = noLive
+  }: { check?: () => Promise<LabResult>; live?: TestbedConnection['live'] },
   isDone: (events: readonly string[]) => boolean,
   isTyping: () => boolean = () => false
 ) => {
@@ -45,19 +47,20 @@ const watch = async (
   }
   const prepared: TestbedConnection = {
     begin: async ({ id }) => say(`begin ${id}`),
-    check: async () => reportOf('fail'),
+    check: async () => ({
+      result: await check(),
+      note: async () => {
+        say('note')
+        return true
+      },
+      findRemarks: async () => []
+    }),
     experiment: () => Promise.reject(new Error('no experiment')),
     beginFaults: () => Promise.reject(new Error('no faults')),
-    review: async (_, report) => report,
-    note: async () => {
-      say('note')
-      return true
-    },
     openShell: () => Promise.reject(new Error('no shell')),
-    close: async () => say('close'),
-    live: noLive,
-    commandLog: { note: () => undefined, subscribe: () => () => undefined, getSnapshot: () => ({}) },
-    ...machines
+    [Symbol.asyncDispose]: async () => say('close'),
+    live,
+    commandLog: { note: () => undefined, subscribe: () => () => undefined, getSnapshot: () => ({}) }
   }
   await watchLab({
     machines: createAccess(async () => {
@@ -83,7 +86,7 @@ const count = (events: readonly string[], event: string): number => events.filte
 describe('watching the checks of a lab', () => {
   it('shows, but does not journal, a run in which a check turns red while this machine is overloaded', async () => {
     let runs = 0
-    const check = async () => reportOf(++runs === 1 ? 'pass' : 'error', runs < 4 ? 'fail' : 'not-yet')
+    const check = async () => resultOf(++runs === 1 ? 'pass' : 'error', runs < 4 ? 'fail' : 'not-yet')
     const live = { ...noLive, getSnapshot: () => ({ ...noSnapshot, isOverloaded: runs < 4 }) }
     const events = await watch({ check, live }, (all) => count(all, 'noted') === 2)
     expect(events.slice(2)).toEqual([
@@ -106,7 +109,7 @@ describe('watching the checks of a lab', () => {
   })
 
   it('writes down what changed, not every look', async () => {
-    const check = vi.fn(async () => reportOf(check.mock.calls.length > 3 ? 'pass' : 'fail'))
+    const check = vi.fn(async () => resultOf(check.mock.calls.length > 3 ? 'pass' : 'fail'))
     const events = await watch({ check }, (all) => count(all, 'result pass') === 3)
     expect(count(events, 'noted')).toBe(2)
   })
@@ -114,7 +117,7 @@ describe('watching the checks of a lab', () => {
   it('reaches for the machines again after they failed', async () => {
     const check = vi.fn(async () => {
       if (check.mock.calls.length === 2) throw new Error('gone')
-      return reportOf('fail')
+      return resultOf('fail')
     })
     const events = await watch({ check }, (all) => count(all, 'result fail') === 2)
     const from = events.indexOf('problem gone')
@@ -126,7 +129,7 @@ describe('watching the checks of a lab', () => {
     const events: string[] = []
     const check = async () => {
       events.push('look')
-      return reportOf('fail')
+      return resultOf('fail')
     }
     const typing = [true, true, false]
     const isTyping = (): boolean => {
@@ -140,9 +143,12 @@ describe('watching the checks of a lab', () => {
   it('says nothing of a run that was called off', async () => {
     const stop = new AbortController()
     const events: string[] = []
-    const running = Promise.withResolvers<CheckReport>()
+    const running = Promise.withResolvers<LabRun>()
     const begun = Promise.withResolvers<void>()
-    const machines = { begin: async () => undefined, close: async () => undefined } as unknown as TestbedConnection
+    const machines = {
+      begin: async () => undefined,
+      [Symbol.asyncDispose]: async () => undefined
+    } as unknown as TestbedConnection
     const watching = watchLab({
       machines: createAccess(async () =>
         Object.assign(machines, {

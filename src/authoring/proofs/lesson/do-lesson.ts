@@ -55,20 +55,55 @@ export const checkAfter = async (
   done: readonly Page[],
   rules: Pick<WaitingRules, 'patience'> = {}
 ): Promise<CheckReport> => {
-  const checker = openChecker(open, study, locale)
-  try {
-    const report = await checker.check([lab], {
-      settle: {
-        ...rules,
-        isEnough: (all) => all.every(({ check, outcome }) => outcome === 'pass' || !isDue(done, check))
-      },
-      signal: job.signal
-    })
-    const explained = await openDifferenceFinder(open, study, checker).explain(report)
-    return await takeSecondLook(open, study, [lab], explained, checker)
-  } finally {
-    checker.close()
+  using checker = openChecker(open, study, locale)
+  const report = await checker.check([lab], {
+    settle: {
+      ...rules,
+      isEnough: (all) => all.every(({ check, outcome }) => outcome === 'pass' || !isDue(done, check))
+    },
+    signal: job.signal
+  })
+  const explained = await openDifferenceFinder(open, study, checker).explain(report)
+  return await takeSecondLook(open, study, [lab], explained, checker)
+}
+
+/** Does the pages of a lesson in shells that are closed afterwards. @returns the faults */
+const doPages = async (
+  run: LessonRun,
+  lab: CourseLab,
+  pages: readonly Page[],
+  onFault: (fault: LessonFault) => void
+): Promise<readonly LessonFault[]> => {
+  await using learner = new LessonRunner(run.context, run.study, run.job)
+  const faults: LessonFault[] = []
+  const note = (found: readonly LessonFault[]): void => {
+    faults.push(...found)
+    for (const fault of found) onFault(fault)
   }
+  for (const [index, page] of pages.entries()) {
+    const last = page.steps.at(-1)
+    if (last === undefined && page.task === undefined) continue
+    run.onPart(lab, { kind: 'page', name: `${index + 1} ${page.heading}`.trim() })
+    const earlierLines = (await readJournal(run.context.home)).length
+    for (const step of page.steps) {
+      const problems = [
+        ...(await learner.take(step, { lab: lab.id, task: page.task })),
+        ...(step === last ? await learner.finish() : [])
+      ]
+      note(problems.map((problem) => ({ ...problem, line: step.line })))
+    }
+    const done = pages.slice(0, index + 1)
+    note(judgeExperiments(done, lab, (await readJournal(run.context.home)).slice(earlierLines)))
+    const { labs } = await checkAfter(run, await learner.connect(), lab, done)
+    note(
+      judgePageEnd(
+        done,
+        labs.flatMap(({ checks }) => checks),
+        run.study.values
+      )
+    )
+  }
+  return faults
 }
 
 /**
@@ -82,39 +117,7 @@ export const doLesson = async (
   onFault: (fault: LessonFault) => void
 ): Promise<(Observed & { readonly open: Testbed }) | undefined> => {
   await reachStart(run, lab, listNeededLabs(run.study.course, lab))
-  const learner = new LessonRunner(run.context, run.study, run.job)
-  const faults: LessonFault[] = []
-  const note = (found: readonly LessonFault[]): void => {
-    faults.push(...found)
-    for (const fault of found) onFault(fault)
-  }
-  try {
-    for (const [index, page] of pages.entries()) {
-      const last = page.steps.at(-1)
-      if (last === undefined && page.task === undefined) continue
-      run.onPart(lab, { kind: 'page', name: `${index + 1} ${page.heading}`.trim() })
-      const earlierLines = (await readJournal(run.context.home)).length
-      for (const step of page.steps) {
-        const problems = [
-          ...(await learner.take(step, { lab: lab.id, task: page.task })),
-          ...(step === last ? await learner.finish() : [])
-        ]
-        note(problems.map((problem) => ({ ...problem, line: step.line })))
-      }
-      const done = pages.slice(0, index + 1)
-      note(judgeExperiments(done, lab, (await readJournal(run.context.home)).slice(earlierLines)))
-      const { labs } = await checkAfter(run, await learner.connect(), lab, done)
-      note(
-        judgePageEnd(
-          done,
-          labs.flatMap(({ checks }) => checks),
-          run.study.values
-        )
-      )
-    }
-  } finally {
-    await learner.close()
-  }
+  const faults = await doPages(run, lab, pages, onFault)
   if (faults.length > 0) return undefined
   return withCheckpoints(run, async (points) => {
     const context = points.contextFor(lab)

@@ -82,10 +82,10 @@ export class LessonRunner {
     return this.#testbed
   }
 
-  async close(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     for (const shell of this.#shells.values()) shell.close()
     await this.#recorder?.written()
-    for (const connection of this.#connections) await connection.close()
+    for (const connection of this.#connections) await connection[Symbol.asyncDispose]()
   }
 
   async take(step: Step, inHand?: InHand): Promise<readonly StepProblem[]> {

@@ -33,28 +33,24 @@ export const withOwnTestbed = async (
     if (await readManifest(home)) await destroyTestbed(context, { ...job, signal: new AbortController().signal })
     await rm(folder, { recursive: true, force: true })
   }
-  const lock = await acquireLock(`${folder}.lock`, author.command)
+  await using _lock = await acquireLock(`${folder}.lock`, author.command)
+  const image = await hashImage(release)
+  const imageFile = join(folder, 'image.json')
+  // An earlier run may have kept its controllers, or was killed.
+  const isKept = (await readJson(imageFile, z.string())) === image
+  const engine = author.engine ?? (await readManifest(author.home))?.engine
+  const start = (): Promise<unknown> => bringUpTestbed(context, () => chooseEngine(engine), { release }, job)
+  const create = async (): Promise<void> => {
+    job.signal.throwIfAborted()
+    await remove()
+    await writeJson(imageFile, image)
+    await start()
+  }
   try {
-    const image = await hashImage(release)
-    const imageFile = join(folder, 'image.json')
-    // An earlier run may have kept its controllers, or was killed.
-    const isKept = (await readJson(imageFile, z.string())) === image
-    const engine = author.engine ?? (await readManifest(author.home))?.engine
-    const start = (): Promise<unknown> => bringUpTestbed(context, () => chooseEngine(engine), { release }, job)
-    const create = async (): Promise<void> => {
-      job.signal.throwIfAborted()
-      await remove()
-      await writeJson(imageFile, image)
-      await start()
-    }
-    try {
-      // A run that was interrupted during a mistake may have left controllers that do not come up.
-      await (isKept ? start().catch(create) : create())
-      await use(context, await openStudy(home, author.courseFolder))
-    } finally {
-      if (!keeps) await remove()
-    }
+    // A run that was interrupted during a mistake may have left controllers that do not come up.
+    await (isKept ? start().catch(create) : create())
+    await use(context, await openStudy(home, author.courseFolder))
   } finally {
-    await lock.release()
+    if (!keeps) await remove()
   }
 }

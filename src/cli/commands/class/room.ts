@@ -69,8 +69,8 @@ const checkLab = (
             await pause(checkPause, signal)
           }
         } finally {
-          checker.close()
-          open.controllers.close()
+          checker[Symbol.dispose]()
+          open.controllers[Symbol.dispose]()
         }
       }
     )

@@ -37,7 +37,7 @@ export const watchLearner = (
       if (context.json) context.printJson({ student, rows })
       else context.print(rows.join('\n').trimEnd())
     } finally {
-      channel.close()
+      channel[Symbol.dispose]()
     }
   })
 

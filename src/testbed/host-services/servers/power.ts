@@ -45,7 +45,7 @@ export interface Power {
   idle(): Promise<void>
 }
 
-export type Switchable = Pick<Controllers, 'stateOf' | 'start' | 'stop' | 'close'>
+export type Switchable = Pick<Controllers, 'stateOf' | 'start' | 'stop'> & Disposable
 
 /**
  * Quorate itself may be doing one of these operations on the machines:
@@ -84,12 +84,8 @@ const temporaryErrors: readonly QuorateError['code'][] = [
 const isTemporary = (error: unknown): boolean => error instanceof QuorateError && temporaryErrors.includes(error.code)
 
 const use = async <T>(options: PowerOptions, call: (controllers: Switchable) => Promise<T>): Promise<T> => {
-  const controllers = await options.reach()
-  try {
-    return await call(controllers)
-  } finally {
-    controllers.close()
-  }
+  using controllers = await options.reach()
+  return await call(controllers)
 }
 
 /** Retries while the engine is being restarted, because a real BMC does not depend on the engine. */

@@ -44,7 +44,7 @@ export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME
     ])
     const controllers = await (await openEngine(manifest.engine, home)).controllers(getTestbedIdentity(manifest))
     const keys = await Promise.all(nodeNames.map((node) => controllers.snapshots.keys(node))).finally(() =>
-      controllers.close()
+      controllers[Symbol.dispose]()
     )
     // An earlier test may have left the solved lab of a repair, which is in no list.
     const known = [...listAllSnapshots(manifest), manifest.solvedForRepairs?.snapshot ?? []].flat()

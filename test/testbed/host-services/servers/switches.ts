@@ -49,7 +49,7 @@ export class Switches implements PowerOptions {
       },
       start: (nodes) => change('start', nodes, 'running'),
       stop: (nodes, how) => change(`stop ${how}`, nodes, 'stopped'),
-      close: () => {
+      [Symbol.dispose]: () => {
         this.open -= 1
       }
     }
