@@ -3,16 +3,16 @@ import { relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
 import { enterChallenge } from '../progress/journal/challenge-runs.ts'
-import { answering, oneVote, snapshotOf, twoVotes } from '../testbed/live/clusters.ts'
+import { answering, liveStateOf, oneVote, twoVotes } from '../testbed/live/clusters.ts'
 import { key, Window } from './window.ts'
 
-const split = snapshotOf({
+const split = liveStateOf({
   controller1: answering('controller1', oneVote),
   controller2: answering('controller2', twoVotes, { vip: true }),
   controller3: answering('controller3', twoVotes)
 })
 
-const openLab = async (options: Parameters<typeof Window.open>[0] = {}, snapshot = snapshotOf()): Promise<Window> => {
+const openLab = async (options: Parameters<typeof Window.open>[0] = {}, snapshot = liveStateOf()): Promise<Window> => {
   const window = await Window.open({ lab: 'quorum', ...options })
   window.machines.live.become(snapshot)
   return window

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { noSnapshot } from '../../src/testbed/live/live-snapshot.ts'
+import { noLiveState } from '../../src/testbed/live/live-state.ts'
 import { key, Window } from './window.ts'
 
 const withCause = (message: string) => ({ diagnoses: [{ code: 'cause', message }] })
@@ -25,7 +25,7 @@ describe('a result of the checks', () => {
   it('shows its age and no cause after a command, until the next run has ended', async () => {
     const window = await atFailure()
     const release = holdChecks(window)
-    window.machines.live.become({ ...noSnapshot, activeAt: 1 })
+    window.machines.live.become({ ...noLiveState, activeAt: 1 })
     await window.shows(/The results are \d+ s old/)
     expect(window.screen.text).not.toContain('The first cause.')
     window.machines.more = withCause('The second cause.')
@@ -52,7 +52,7 @@ describe('a result of the checks', () => {
 
   it('is shown with its new causes while the machine is overloaded and another check is doubtful', async () => {
     const window = await atFailure()
-    window.machines.live.become({ ...noSnapshot, isOverloaded: true })
+    window.machines.live.become({ ...noLiveState, isOverloaded: true })
     window.machines.outcomes = { debian: 'fail', bound: 'fail' }
     window.machines.more = withCause('The second cause.')
     window.press('r')

@@ -13,15 +13,15 @@ import type { Home } from '../../src/progress/store/home.ts'
 import { openStudy, type Study } from '../../src/progress/study/study.ts'
 import type { LabRun, TestbedConnection } from '../../src/testbed/connection/connection.ts'
 import type { ExperimentEvent } from '../../src/testbed/experiment/events.ts'
-import { type LiveSnapshot, noSnapshot } from '../../src/testbed/live/live-snapshot.ts'
+import { type LiveState, noLiveState } from '../../src/testbed/live/live-state.ts'
 
 /** A live view that is as a test says. */
 class PreparedCluster {
-  #snapshot = noSnapshot
+  #liveState = noLiveState
   readonly #listeners = new Set<() => void>()
   isShown = false
   labRows: readonly LabRow[] = []
-  readonly getSnapshot = (): LiveSnapshot => this.#snapshot
+  readonly getState = (): LiveState => this.#liveState
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -32,15 +32,15 @@ class PreparedCluster {
   }
 
   askNow(): void {
-    this.become(this.#snapshot)
+    this.become(this.#liveState)
   }
 
   setLabRows(rows: readonly LabRow[]): void {
     this.labRows = rows
   }
 
-  become(snapshot: LiveSnapshot): void {
-    this.#snapshot = snapshot
+  become(liveState: LiveState): void {
+    this.#liveState = liveState
     for (const listener of this.#listeners) listener()
   }
 }
@@ -169,7 +169,7 @@ class PreparedShellRecord {
   }
 
   readonly note = (): void => undefined
-  readonly getSnapshot = (): CommandLog => this.#record
+  readonly getState = (): CommandLog => this.#record
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

@@ -10,7 +10,7 @@ import { key, Window, type WindowOptions } from './window.ts'
 
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
 
-const snapshotOf = (name: string, lab?: string): SavedSnapshot => ({
+const liveStateOf = (name: string, lab?: string): SavedSnapshot => ({
   name,
   key: `s-${name}`,
   createdAt: new Date(Date.now() - 60_000).toISOString(),
@@ -28,7 +28,7 @@ const keep = async (home: Home, ...snapshots: readonly SavedSnapshot[]): Promise
 /** A lab with its own two points. */
 const prepare = async (home: Home): Promise<void> => {
   await appendJournal(home, { event: 'opened', lab: 'quorum' })
-  await keep(home, snapshotOf('untouched'), snapshotOf('quorum/start', 'quorum'))
+  await keep(home, liveStateOf('untouched'), liveStateOf('quorum/start', 'quorum'))
 }
 
 /** A lab of which one check passes now. */
@@ -126,7 +126,7 @@ describe('the timeline', () => {
 describe('saving', () => {
   it('asks for a name, has one ready, and refuses what cannot be one', async () => {
     const window = await opened()
-    window.actOnSnapshot = ({ name }) => keep(window.home, snapshotOf(name))
+    window.actOnSnapshot = ({ name }) => keep(window.home, liveStateOf(name))
     window.press('s')
     await window.shows('Name: quorum-1')
     expect(window.screen.cursor).toEqual({ x: 'Name: quorum-1'.length, y: 4 })
@@ -298,7 +298,7 @@ describe('the keys of a lab', () => {
     const window = await opened()
     window.press('q', 'U')
     await window.shows('There is nothing to undo')
-    await keep(window.home, { ...snapshotOf('undo/1'), before: 'reset quorum' })
+    await keep(window.home, { ...liveStateOf('undo/1'), before: 'reset quorum' })
     window.press(key.enter)
     await window.shows('The state from before «reset quorum»')
     window.press('y')
@@ -350,7 +350,7 @@ it('the points follow a rollback in another terminal, and name the snapshot that
   const window = await opened()
   window.press('q', 'q')
   await window.shows('A course to look at')
-  await keep(window.home, snapshotOf('mine'))
+  await keep(window.home, liveStateOf('mine'))
   await appendJournal(window.home, { event: 'snapshot-restored', name: 'untouched' })
   await window.shows(/quorum: you had \d points? in snapshot mine/, /Quorum.* 0\/\d+ points/)
 })
@@ -389,7 +389,10 @@ describe.each([
       locale,
       prepare: async (home) => {
         await prepare(home)
-        await keep(home, ...Array.from({ length: 30 }, (_, index) => snapshotOf(`快照-${index + 1}-${'x'.repeat(40)}`)))
+        await keep(
+          home,
+          ...Array.from({ length: 30 }, (_, index) => liveStateOf(`快照-${index + 1}-${'x'.repeat(40)}`))
+        )
       }
     })
     const zh = locale === 'zh-CN'

@@ -18,7 +18,7 @@ import { nowhere } from '../../src/progress/store/places.ts'
 import { openStudy } from '../../src/progress/study/study.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
 import { appendEvents, listEventsBetween } from '../../src/testbed/live/live-events.ts'
-import { type LiveNodes, noSnapshot } from '../../src/testbed/live/live-snapshot.ts'
+import { type LiveNodes, noLiveState } from '../../src/testbed/live/live-state.ts'
 import { openUi } from '../../src/tui/open.tsx'
 import { galeraText, sampleFor } from '../probes/live/recorded.ts'
 import { PreparedMachines } from './prepared.ts'
@@ -164,7 +164,7 @@ const nodesAt = (time: number): LiveNodes => {
   })
 }
 
-let seen = noSnapshot
+let seen = noLiveState
 const pass = (time: number): void => {
   // A key in five seconds.
   const key = time % 5 === 0 ? habit[(time / 5) % habit.length] : undefined

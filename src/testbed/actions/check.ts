@@ -111,7 +111,7 @@ export const openLearnerChecks = (
       const explained = await addRemarksToExperiments(open, study, await differences.explain(report, shown), shared)
       // The UI shows the command log beside the lesson, so the UI itself reads that log with each run.
       if (shared && explained.outcome !== 'pass') await commandLog.read(shared)
-      return addWork(explained, commandLog.getSnapshot(), began)
+      return addWork(explained, commandLog.getState(), began)
     },
     review: (labs, report) => takeSecondLook(open, study, labs, report, shared),
     note: async ({ report, began, evidence }) => {

@@ -64,9 +64,9 @@ export interface TestbedConnection extends AsyncDisposable {
     switchesOn?: boolean
   ): Promise<AttachableShell>
   /** The command log is read anew with each run of the checks. */
-  readonly commandLog: Pick<CommandLogger, 'note' | 'subscribe' | 'getSnapshot'>
+  readonly commandLog: Pick<CommandLogger, 'note' | 'subscribe' | 'getState'>
   /** The state of the cluster is updated every second. */
-  readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows' | 'askNow'>
+  readonly live: Pick<LiveCluster, 'subscribe' | 'getState' | 'setShown' | 'setLabRows' | 'askNow'>
   /** Saves an undo point for the learner's own faults. `onReport` gets each change that follows them. */
   beginFaults(first: FaultOrder, job: Job, onReport: (report: FaultReport) => void): Promise<FaultRun>
 }

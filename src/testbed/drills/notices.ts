@@ -54,7 +54,7 @@ export const logNotices = async (
   })
   const seen = new Set<string>()
   live.subscribe(() => {
-    for (const event of live.getSnapshot().events) {
+    for (const event of live.getState().events) {
       // An event gains controllers as they report the same change.
       const key = JSON.stringify([event.at, event.change])
       const place = placeOf(event.change)

@@ -121,7 +121,7 @@ export interface CommandLogger {
   readonly written: () => Promise<unknown>
   readonly read: (checker?: Pick<Checker, 'askOpen'>) => Promise<void>
   /** Returns the log as it was read last, plus the later commands. The object stays the same until a change. */
-  readonly getSnapshot: () => CommandLog
+  readonly getState: () => CommandLog
   readonly subscribe: (listener: () => void) => () => void
 }
 
@@ -156,7 +156,7 @@ export const openCommandLogger = (testbed: Testbed, study: Pick<Study, 'course' 
       // The answer may lack the commands that were noted meanwhile.
       if (noted === before) update(found)
     },
-    getSnapshot: () => log,
+    getState: () => log,
     subscribe: (listener) => {
       listeners.add(listener)
       return () => listeners.delete(listener)

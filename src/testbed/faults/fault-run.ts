@@ -54,7 +54,7 @@ export const beginFaultRun = async (
   try {
     const slowness = getSlowness(open)
     const limits = { limit: firstAnswerLimit * slowness, interval: 100, signal: job.signal }
-    const before = await waitFor(async () => readClusterState(live.getSnapshot()), limits)
+    const before = await waitFor(async () => readClusterState(live.getState()), limits)
     if (before === undefined) throw environmentError('fault-no-cluster', {})
     if (victim !== undefined) requireVictim(victim, before)
     const { study, holds, health } = await scanWork(open, courseFolder)

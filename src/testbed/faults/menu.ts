@@ -8,7 +8,7 @@ import type { ExperimentStep } from '../../course/schema/check.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Study } from '../../progress/study/build-study.ts'
 import { type ClusterState, listHolders } from '../live/cluster-state.ts'
-import type { LiveSnapshot } from '../live/live-snapshot.ts'
+import type { LiveState } from '../live/live-state.ts'
 
 /** The engine causes these faults, so every course has them. Other faults are scripts of the course's experiments. */
 const machineFaults = ['hang', 'switch-off', 'break-bmc', 'power-cut'] as const
@@ -20,19 +20,19 @@ export interface MenuFault {
   readonly cause: (typeof machineFaults)[number] | readonly ExperimentStep[]
 }
 
-/** @param snapshot hides the faults of services that are installed nowhere */
+/** @param liveState hides the faults of services that are installed nowhere */
 export const listFaults = (
   { menuFaults = [] }: Course,
   language: Language,
-  snapshot?: LiveSnapshot
+  liveState?: LiveState
 ): readonly MenuFault[] => {
   const ofCourse = menuFaults.flatMap(({ id, menu, inject: ofExperiments }) => {
     const inject = menu?.inject ?? ofExperiments
     const needs = menu?.needs
     const isInstalled =
       needs === undefined ||
-      snapshot === undefined ||
-      Object.values(snapshot.nodes).some(
+      liveState === undefined ||
+      Object.values(liveState.nodes).some(
         (node) =>
           node.kind !== 'unseen' && node.sample !== undefined && node.sample.machine.services[needs].kind !== 'absent'
       )

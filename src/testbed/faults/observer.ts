@@ -19,7 +19,7 @@ export interface FaultReport {
   readonly hasRecovered?: boolean
 }
 
-export type ObservedCluster = Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'expectChange'>
+export type ObservedCluster = Pick<LiveCluster, 'subscribe' | 'getState' | 'expectChange'>
 
 export interface ObserverOptions {
   readonly live: ObservedCluster
@@ -56,10 +56,10 @@ export class FaultObserver {
 
   readState(): ClusterState {
     const { live, before } = this.#options
-    const snapshot = live.getSnapshot()
+    const liveState = live.getState()
     // A frozen machine does not hang any longer once it was fenced.
     const frozen = [...this.frozenAt].flatMap(([name, since]) => {
-      const isFenced = snapshot.events.some(
+      const isFenced = liveState.events.some(
         ({ at, nodes, change }) =>
           at > since &&
           nodes.includes(name) &&
@@ -69,7 +69,7 @@ export class FaultObserver {
     })
     const { votingSystem, hasVip } = before
     const known = { votingSystem, hasVip, frozen, deadBmcs: this.deadBmcs, areUsersServed: this.users?.areServed() }
-    return readClusterState(snapshot, known) ?? before
+    return readClusterState(liveState, known) ?? before
   }
 
   readReport(): FaultReport {
@@ -126,7 +126,7 @@ export class FaultObserver {
 
   #record(action?: LearnerAction): void {
     const { live, language, onReport } = this.#options
-    const isUnexplained = Object.values(live.getSnapshot().nodes).some(
+    const isUnexplained = Object.values(live.getState().nodes).some(
       (node) => node.kind === 'silent' && node.machine === undefined && Date.now() - node.since < explanationTime
     )
     if (isUnexplained && action === undefined) return

@@ -1,5 +1,5 @@
 import type { NodeName } from '../../base/topology.ts'
-import type { Channel, Controllers } from '../../engines/engine.ts'
+import type { Controllers } from '../../engines/engine.ts'
 import type { ProbeId } from '../../probes/registry.ts'
 import {
   buildSetupScript,

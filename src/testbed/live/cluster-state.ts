@@ -5,7 +5,7 @@ import type { PictureFacts } from '../../probes/live/live-system.ts'
 import { keepParsedAnswers, type Sample } from '../../probes/live/sample.ts'
 import { getLiveSystem, type SystemId, systemIds } from '../../probes/live/systems.ts'
 import type { Picture, PictureNode, PictureSide } from '../../render/picture/state.ts'
-import type { LiveNode, LiveNodes, LiveSnapshot } from './live-snapshot.ts'
+import type { LiveNode, LiveNodes, LiveState } from './live-state.ts'
 
 /** The picture can show the votes of these systems. The first system that is set up counts. */
 const votingSystems = ['corosync', 'galera'] as const
@@ -110,7 +110,7 @@ const isFormerHolder = (nodes: LiveNodes, name: NodeName): boolean => {
 const confirmationTime = 10_000
 
 const readFencing = (
-  { events, at: now }: LiveSnapshot,
+  { events, at: now }: LiveState,
   ofPacemaker: readonly PictureFacts[]
 ): Pick<ClusterState, 'fenced' | 'unfenceable'> & { readonly awaited: readonly NodeName[] } => {
   const isUnclean = (name: NodeName): boolean =>
@@ -132,29 +132,29 @@ const readFencing = (
 }
 
 /** @returns undefined before all controllers were asked, and while neither Corosync nor Galera is set up */
-export const readClusterState = (snapshot: LiveSnapshot, known: KnownState = {}): ClusterState | undefined => {
-  const { events } = snapshot
-  const lastSamples = nodeNames.map((name) => findLastSample(snapshot.nodes[name]))
+export const readClusterState = (liveState: LiveState, known: KnownState = {}): ClusterState | undefined => {
+  const { events } = liveState
+  const lastSamples = nodeNames.map((name) => findLastSample(liveState.nodes[name]))
   const votingSystem = known.votingSystem ?? chooseVotingSystem(lastSamples)
   const isUnasked = (node: LiveNode): boolean =>
     node.kind === 'unseen' || (node.kind === 'answering' && node.askedAt.size === 0 && events.length === 0)
-  if (votingSystem === undefined || Object.values(snapshot.nodes).some(isUnasked)) return undefined
+  if (votingSystem === undefined || Object.values(liveState.nodes).some(isUnasked)) return undefined
   const samples = nodeNames.map((name) =>
-    known.frozen?.includes(name) ? undefined : findPresentSample(snapshot.nodes[name])
+    known.frozen?.includes(name) ? undefined : findPresentSample(liveState.nodes[name])
   )
   const votes = samples.map((sample) => readFacts(votingSystem, sample).vote)
   const { fenced, awaited, unfenceable } = readFencing(
-    snapshot,
+    liveState,
     samples.map((sample) => readFacts('pacemaker', sample))
   )
   const holderSamples = nodeNames.map((name, index) =>
-    samples[index]?.machine.holdsVip && !isFormerHolder(snapshot.nodes, name) ? samples[index] : undefined
+    samples[index]?.machine.holdsVip && !isFormerHolder(liveState.nodes, name) ? samples[index] : undefined
   )
   const writers = nodeNames.filter((name) =>
     holderSamples.some((sample) => readFacts('haproxy', sample).writers?.includes(name))
   )
   const readState = (name: NodeName, index: number): PictureNode['state'] => {
-    const [node, sample] = [snapshot.nodes[name], samples[index]]
+    const [node, sample] = [liveState.nodes[name], samples[index]]
     if (sample !== undefined)
       return votes[index] ? 'running' : sample.machine.services[votingSystem].kind === 'suspended' ? 'hung' : 'outside'
     const machine = node.kind === 'silent' ? node.machine : 'frozen'

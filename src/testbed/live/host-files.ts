@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises'
 import { readLastActivity } from '../../progress/store/activity.ts'
 import { readFencing } from '../host-services/fencing.ts'
 import { readPager } from '../host-services/pager.ts'
-import type { LiveSnapshot } from './live-snapshot.ts'
+import type { LiveState } from './live-state.ts'
 
 export interface HostPaths {
   /** This file has the history of the virtual BMC. */
@@ -14,7 +14,7 @@ export interface HostPaths {
 
 /** This class follows the files of the lab host that the live view shows. */
 export class HostFiles {
-  state: Pick<LiveSnapshot, 'fencing' | 'pages' | 'activeAt'> = { fencing: [], pages: undefined, activeAt: undefined }
+  state: Pick<LiveState, 'fencing' | 'pages' | 'activeAt'> = { fencing: [], pages: undefined, activeAt: undefined }
   readonly #paths: HostPaths
   readonly #startedAt = Date.now()
   #fencingChanged: number | undefined
@@ -36,7 +36,7 @@ export class HostFiles {
     return isNew
   }
 
-  async #readFencing(): Promise<LiveSnapshot['fencing']> {
+  async #readFencing(): Promise<LiveState['fencing']> {
     try {
       const { mtimeMs } = await stat(this.#paths.fencing)
       if (mtimeMs === this.#fencingChanged) return this.state.fencing

@@ -10,9 +10,9 @@ import {
   findSample,
   type LiveNode,
   type LiveNodes,
-  type LiveSnapshot,
+  type LiveState,
   listVipHolders
-} from './live-snapshot.ts'
+} from './live-state.ts'
 
 export const maxEvents = 50
 
@@ -22,7 +22,7 @@ const together = 6000
 type Seen = Omit<LiveEvent, 'at'>
 
 /** Lists the changes between two moments. A controller that answers for the first time has not changed. */
-export const listEventsBetween = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] => {
+export const listEventsBetween = (before: LiveState, after: LiveState): readonly LiveEvent[] => {
   const ofNodes = nodeNames.flatMap((name): Seen[] =>
     changesOf(before.nodes[name], after.nodes[name]).map((change) => ({ nodes: [name], change }))
   )
@@ -195,9 +195,9 @@ const changesOfCluster = (before: LiveNodes, after: LiveNodes): readonly Seen[] 
   })
 
 /** Lists the new actions of the virtual BMC, with the times in its history. */
-const newFencing = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] => {
+const newFencing = (before: LiveState, after: LiveState): readonly LiveEvent[] => {
   const last = before.fencing.at(-1)
-  // This is the first snapshot.
+  // This is the first state of the live view.
   if (before.at === 0) return []
   const from = last === undefined ? 0 : after.fencing.findLastIndex((one) => isDeepStrictEqual(one, last)) + 1
   const isShutdown = (one?: PowerAction): boolean => one?.action === 'GracefulShutdown' && one.outcome === 'done'
@@ -217,7 +217,7 @@ const newFencing = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEve
 }
 
 /** Lists the pages that were opened or resolved. A page from before the live view began counts only if open. */
-const newPages = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] =>
+const newPages = (before: LiveState, after: LiveState): readonly LiveEvent[] =>
   (after.pages ?? []).flatMap(({ key, what, openedAt, resolvedAt }): LiveEvent[] => {
     const known = before.pages?.find((page) => page.key === key && page.openedAt === openedAt)
     const isResolved = resolvedAt !== undefined

@@ -8,7 +8,7 @@ import { type QueryId, queries, type SystemQuery } from '../../probes/live/syste
 import { DamageWatch } from './damage-watch.ts'
 import { HostFiles, type HostPaths } from './host-files.ts'
 import { appendEvents, listEventsBetween } from './live-events.ts'
-import { hasNews, keepEarlierAnswers, type LiveNode, type LiveSnapshot, noSnapshot } from './live-snapshot.ts'
+import { hasNews, keepEarlierAnswers, type LiveNode, type LiveState, noLiveState } from './live-state.ts'
 import { choosePace, isResting, isSearchDue, type Situation, selectQueries } from './schedule.ts'
 
 /** A controller that has not answered for this long while a query is open counts as silent. */
@@ -53,10 +53,10 @@ export class LiveCluster {
   /** These functions end a pause, or the wait for the engine. */
   readonly #sleepers = new Set<() => void>()
   readonly #waiting = new Set<() => void>()
-  #snapshot: LiveSnapshot = noSnapshot
+  #liveState: LiveState = noLiveState
   readonly #hostFiles: HostFiles
   readonly damage = new DamageWatch()
-  #defect: LiveSnapshot['defect']
+  #defect: LiveState['defect']
   #labRows: readonly LabRow[] = []
   #inspectedAt = 0
   #explainedAt = 0
@@ -72,7 +72,7 @@ export class LiveCluster {
     this.#connections = { controller1: newConnection(), controller2: newConnection(), controller3: newConnection() }
   }
 
-  readonly getSnapshot = (): LiveSnapshot => this.#snapshot
+  readonly getState = (): LiveState => this.#liveState
 
   /** @returns the function that ends the subscription */
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -304,10 +304,10 @@ export class LiveCluster {
   #show(): void {
     const { controller1, controller2, controller3 } = this.#connections
     const nodes = { controller1: controller1.node, controller2: controller2.node, controller3: controller3.node }
-    const before = this.#snapshot
+    const before = this.#liveState
     const host = { ...this.#hostFiles.state, defect: this.#defect, ...(this.#isOverloaded && { isOverloaded: true }) }
     const after = { at: Date.now(), nodes, ...host, events: before.events }
-    this.#snapshot = {
+    this.#liveState = {
       ...after,
       events: appendEvents(before.events, [...listEventsBetween(before, after), ...this.damage.takeEvents(after.at)])
     }

@@ -1,5 +1,5 @@
 import { type ReactElement, useEffect, useMemo } from 'react'
-import type { LiveSnapshot } from '../../testbed/live/live-snapshot.ts'
+import type { LiveState } from '../../testbed/live/live-state.ts'
 import type { Size } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
@@ -9,7 +9,7 @@ import { speakCluster } from './spoken-cluster.ts'
 import { useWatching } from './useLive.ts'
 
 export interface ClusterPaneProps {
-  readonly snapshot: LiveSnapshot
+  readonly liveState: LiveState
   readonly size: Size
   /** The picture of the cluster stands above the table, and takes the room of the events. */
   readonly hasPicture?: boolean
@@ -18,23 +18,25 @@ export interface ClusterPaneProps {
 /** The table needs its head, and one row. */
 const leastTableRows = 2
 
-/** Shows the live view. The ages of events count from the time of the snapshot. */
-export const ClusterPane = ({ snapshot, size, hasPicture }: ClusterPaneProps): ReactElement => {
+/** Shows the live view. The ages of events count from the time of its state. */
+export const ClusterPane = ({ liveState, size, hasPicture }: ClusterPaneProps): ReactElement => {
   const ui = useUi()
   useWatching(ui)
   const { paint, language, sayProblem } = ui
-  const { defect } = snapshot
+  const { defect } = liveState
   useEffect(() => {
     if (defect !== undefined) sayProblem(defect)
   }, [defect, sayProblem])
   const { columns, rows } = size
   const shown = useMemo(() => {
-    const picture = hasPicture ? drawLivePicture(snapshot, columns, language, paint) : []
+    const picture = hasPicture ? drawLivePicture(liveState, columns, language, paint) : []
     const rest = { columns, rows: rows - picture.length }
-    if (paint.spoken) return [...picture, ...speakCluster(snapshot, rest, language)].slice(0, rows)
+    if (paint.spoken) return [...picture, ...speakCluster(liveState, rest, language)].slice(0, rows)
     const table =
-      rest.rows < leastTableRows ? [] : drawCluster(snapshot, snapshot.at, rest, language, paint, picture.length === 0)
+      rest.rows < leastTableRows
+        ? []
+        : drawCluster(liveState, liveState.at, rest, language, paint, picture.length === 0)
     return [...picture, ...table].slice(0, rows)
-  }, [snapshot, columns, rows, language, paint, hasPicture])
+  }, [liveState, columns, rows, language, paint, hasPicture])
   return <Rows size={size} rows={shown} />
 }

@@ -65,13 +65,13 @@ export const FaultScreen = ({ asked, notice, isVisible, onClose }: FaultScreenPr
   const { language, paint, size, study } = ui
   const { messages } = language
   const words = messages.faults
-  const snapshot = useLive(ui)
+  const liveState = useLive(ui)
   useWatching(ui)
   const { phase, report, step, error, cause, repair, interrupt } = useFaultRun()
   /** The moment with this index shows. Without an index, the screen follows the cluster. */
   const [shown, setShown] = useState<number>()
   const [showsEvents, setShowsEvents] = useState(false)
-  const ofLiveView = useMemo(() => readClusterState(snapshot), [snapshot])
+  const ofLiveView = useMemo(() => readClusterState(liveState), [liveState])
   if (!isVisible) return undefined
 
   const moments = report?.moments ?? []
@@ -79,14 +79,14 @@ export const FaultScreen = ({ asked, notice, isVisible, onClose }: FaultScreenPr
   const present = isRecording ? report.present : ofLiveView
   const index = shown ?? (isRecording ? moments.length - 1 : moments.length)
   const moment = moments[index]
-  const faults = listFaults(study.course, language, snapshot)
+  const faults = listFaults(study.course, language, liveState)
   const repairEntries =
     phase === 'faulty' ? [{ label: messages.quorumModel.menu.repair, play: (): Choice => 'repair' }] : []
   const menu = phase === 'working' || !present ? [] : [...repairEntries, ...buildMenu(faults, present, language)]
 
   const describePresent = (): string => {
     if (present !== undefined) return describeState(present, language)
-    return snapshot.at === 0 ? messages.tui.loading : messages.errors['fault-no-cluster']({}).message
+    return liveState.at === 0 ? messages.tui.loading : messages.errors['fault-no-cluster']({}).message
   }
   const describePrompt = (): readonly [Tone, string] => {
     if (notice !== undefined) return ['accent', notice]
@@ -135,7 +135,7 @@ export const FaultScreen = ({ asked, notice, isVisible, onClose }: FaultScreenPr
       }}
       commands={{ events: () => setShowsEvents(!showsEvents), ...(phase === 'working' && { quit: interrupt }) }}
       foot={['events']}
-      cover={showsEvents ? <ClusterPane snapshot={snapshot} size={{ ...size, rows: size.rows - 3 }} /> : undefined}
+      cover={showsEvents ? <ClusterPane liveState={liveState} size={{ ...size, rows: size.rows - 3 }} /> : undefined}
     />
   )
 }

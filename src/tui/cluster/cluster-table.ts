@@ -19,9 +19,9 @@ import {
   findClusterView,
   findSample,
   type LiveNode,
-  type LiveSnapshot,
+  type LiveState,
   listVipHolders
-} from '../../testbed/live/live-snapshot.ts'
+} from '../../testbed/live/live-state.ts'
 
 /** This cell is in the language of the learner. */
 type Cell = CellOf<string>
@@ -72,15 +72,15 @@ const translated = (system: SystemId, { tone, text }: CellOf<string | Phrase>, l
 const startingFor = 180_000
 
 /** Finds what has happened last to the process of a service, if that was a short time ago. */
-const findRecentChange = (system: SystemId, name: NodeName, { events, at }: LiveSnapshot): ServiceWord | undefined => {
+const findRecentChange = (system: SystemId, name: NodeName, { events, at }: LiveState): ServiceWord | undefined => {
   const last = events.findLast(
     ({ nodes, change }) => nodes.includes(name) && change.kind === 'services' && change.services.includes(system)
   )
   return last?.change.kind === 'services' && at - last.at < startingFor ? last.change.state : undefined
 }
 
-const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, language: Language): Cell => {
-  const { nodes } = snapshot
+const systemCell = (system: SystemId, name: NodeName, liveState: LiveState, language: Language): Cell => {
+  const { nodes } = liveState
   const { answers, services } = language.messages.live
   const { cell, cluster } = getLiveSystem(system)
   const sample = findSample(nodes[name])
@@ -91,7 +91,7 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   }
   const { kind } = sample.machine.services[system]
   if (kind === 'absent') return nothing
-  const recent = findRecentChange(system, name, snapshot)
+  const recent = findRecentChange(system, name, liveState)
   // A package is unpacked some time before its service starts.
   if (kind === 'stopped' && recent === 'installed') return quiet(services.installed)
   if (kind !== 'running') return bad(services[kind])
@@ -110,7 +110,7 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   return typeof shown === 'string' ? bad(answers[shown]) : translated(system, shown, language)
 }
 
-const vipCell = (name: NodeName, { nodes }: LiveSnapshot, { vip }: Language['messages']['live']): Cell => {
+const vipCell = (name: NodeName, { nodes }: LiveState, { vip }: Language['messages']['live']): Cell => {
   const holders = listVipHolders(nodes)
   if (!holders.includes(name)) return nothing
   if (nodes[name].kind === 'silent') return warning(vip.last)
@@ -124,7 +124,7 @@ const forEach = (cell: (name: NodeName) => Cell): TableRow['cells'] => ({
 })
 
 /** Returns the additional rows of a system. */
-const rowsOfCluster = (system: SystemId, { nodes }: LiveSnapshot, language: Language): readonly TableRow[] => {
+const rowsOfCluster = (system: SystemId, { nodes }: LiveState, language: Language): readonly TableRow[] => {
   const view = findClusterView(system, nodes)
   const rows: readonly ClusterRow[] = (view && getLiveSystem(system).cluster?.rows(view)) ?? []
   return rows.map(({ id, title, rank, cell }) => ({
@@ -139,7 +139,7 @@ const rowsOfCluster = (system: SystemId, { nodes }: LiveSnapshot, language: Lang
 }
 
 /** Returns the open lab's own rows, except the rows that are empty on all controllers. */
-const rowsOfLab = ({ nodes }: LiveSnapshot, { answers }: Language['messages']['live']): readonly TableRow[] => {
+const rowsOfLab = ({ nodes }: LiveState, { answers }: Language['messages']['live']): readonly TableRow[] => {
   const titles = new Set(nodeNames.flatMap((name) => [...(findSample(nodes[name])?.labCells.keys() ?? [])]))
   return [...titles].flatMap((title) => {
     const cells = forEach((name) => {
@@ -151,7 +151,7 @@ const rowsOfLab = ({ nodes }: LiveSnapshot, { answers }: Language['messages']['l
 }
 
 /** Counts the open pages under the controllers that they name. A page that names no controller concerns all. */
-const rowOfPager = ({ pages }: LiveSnapshot, { messages: { live } }: Language): readonly TableRow[] => {
+const rowOfPager = ({ pages }: LiveState, { messages: { live } }: Language): readonly TableRow[] => {
   if (pages === undefined) return []
   const open = pages.filter(isOpen)
   const cells = forEach((name) => {
@@ -165,8 +165,8 @@ const rowOfPager = ({ pages }: LiveSnapshot, { messages: { live } }: Language): 
 }
 
 /** Builds the rows of the table. A service that is not installed anywhere has no row. */
-export const buildTable = (snapshot: LiveSnapshot, now: number, language: Language): readonly TableRow[] => {
-  const { nodes } = snapshot
+export const buildTable = (liveState: LiveState, now: number, language: Language): readonly TableRow[] => {
+  const { nodes } = liveState
   const words = language.messages.live
   const known = nodeNames.flatMap((name) => {
     const node = nodes[name]
@@ -178,7 +178,7 @@ export const buildTable = (snapshot: LiveSnapshot, now: number, language: Langua
       id,
       title: nameSystem(id, language),
       rank: getLiveSystem(id).rank,
-      cells: forEach((name) => systemCell(id, name, snapshot, language))
+      cells: forEach((name) => systemCell(id, name, liveState, language))
     })
   )
   const hasVip = listVipHolders(nodes).length > 0 || present.some((id) => getLiveSystem(id).movesVip)
@@ -186,7 +186,7 @@ export const buildTable = (snapshot: LiveSnapshot, now: number, language: Langua
     id: 'vip',
     title: words.rows.vip,
     rank: 2,
-    cells: forEach((name) => vipCell(name, snapshot, words))
+    cells: forEach((name) => vipCell(name, liveState, words))
   }
   return [
     {
@@ -202,10 +202,10 @@ export const buildTable = (snapshot: LiveSnapshot, now: number, language: Langua
       cells: forEach((name) => linksCell(nodes[name], words))
     },
     ...ofSystems,
-    ...rowsOfLab(snapshot, words),
+    ...rowsOfLab(liveState, words),
     ...(hasVip ? [ofVip] : []),
-    ...rowOfPager(snapshot, language),
-    ...systemIds.flatMap((id) => rowsOfCluster(id, snapshot, language))
+    ...rowOfPager(liveState, language),
+    ...systemIds.flatMap((id) => rowsOfCluster(id, liveState, language))
   ]
 }
 

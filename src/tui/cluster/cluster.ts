@@ -6,7 +6,7 @@ import type { Paint } from '../../render/terminal/paint.ts'
 import { wrapText } from '../../render/terminal/wrap.ts'
 import type { LiveEvent } from '../../testbed/live/change.ts'
 import { describeLiveEvent, type Spell } from '../../testbed/live/event-words.ts'
-import type { LiveSnapshot } from '../../testbed/live/live-snapshot.ts'
+import type { LiveState } from '../../testbed/live/live-state.ts'
 import type { Size } from '../frame/layout.ts'
 import { horizontal } from '../frame/theme.ts'
 import { buildTable, findEventRows, type TableRow } from './cluster-table.ts'
@@ -76,7 +76,7 @@ const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8)
 
 /** Draws a table with a column for each controller, and the last events. */
 export const drawCluster = (
-  snapshot: LiveSnapshot,
+  liveState: LiveState,
   now: number,
   { columns, rows }: Size,
   language: Language,
@@ -84,11 +84,11 @@ export const drawCluster = (
   hasEvents = true
 ): readonly string[] => {
   const words = language.messages.live
-  const { events } = snapshot
+  const { events } = liveState
   const isFresh = freshIn(events, now)
   const spell: Spell = (name) => (columns >= namesFrom ? name : name.replace('controller', 'c'))
 
-  const table = buildTable(snapshot, now, language).map((row) => ({
+  const table = buildTable(liveState, now, language).map((row) => ({
     ...row,
     title: nodeNames.reduce((title, name) => title.replace(name, spell(name)), row.title)
   }))

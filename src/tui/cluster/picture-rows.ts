@@ -6,7 +6,7 @@ import type { Paint } from '../../render/terminal/paint.ts'
 import { wrapText } from '../../render/terminal/wrap.ts'
 import { readClusterState } from '../../testbed/live/cluster-state.ts'
 import { describeState } from '../../testbed/live/cluster-words.ts'
-import type { LiveSnapshot } from '../../testbed/live/live-snapshot.ts'
+import type { LiveState } from '../../testbed/live/live-state.ts'
 
 export const drawPictureRows = (
   picture: Picture,
@@ -20,12 +20,12 @@ export const drawPictureRows = (
 
 /** Draws the real cluster with its sentence. There are no rows until the learner has built a cluster. */
 export const drawLivePicture = (
-  snapshot: LiveSnapshot,
+  liveState: LiveState,
   columns: number,
   language: Language,
   paint: Paint
 ): readonly string[] => {
-  const state = readClusterState(snapshot)
+  const state = readClusterState(liveState)
   if (state === undefined) return []
   return [
     ...drawPictureRows(state.picture, columns, language.messages, paint),

@@ -3,7 +3,7 @@ import { nodeNames } from '../../base/topology.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import { wrapText } from '../../render/terminal/wrap.ts'
 import { describeLiveEvent } from '../../testbed/live/event-words.ts'
-import type { LiveSnapshot } from '../../testbed/live/live-snapshot.ts'
+import type { LiveState } from '../../testbed/live/live-state.ts'
 import type { Size } from '../frame/layout.ts'
 import { buildTable, type TableRow } from './cluster-table.ts'
 
@@ -21,16 +21,12 @@ const rowText = ({ title, cells }: TableRow, { spoken }: Messages['tui']): strin
 }
 
 /** Words the live view as sentences, followed by the events, newest first. */
-export const speakCluster = (
-  snapshot: LiveSnapshot,
-  { columns, rows }: Size,
-  language: Language
-): readonly string[] => {
+export const speakCluster = (liveState: LiveState, { columns, rows }: Size, language: Language): readonly string[] => {
   const { live, tui } = language.messages
-  const table = buildTable(snapshot, snapshot.at, language)
+  const table = buildTable(liveState, liveState.at, language)
     .filter(({ cells }) => nodeNames.some((name) => cells[name].text !== ''))
     .map((row) => rowText(row, tui))
-  const events = snapshot.events
+  const events = liveState.events
     .toReversed()
     .map((event) => stripControl(describeLiveEvent(event, language, (name) => name)).replace(/\s+/g, ' '))
   return [...table, ...(events.length === 0 ? [live.noEvents] : events)]

@@ -1,23 +1,23 @@
 import { useEffect, useSyncExternalStore } from 'react'
-import { type LiveSnapshot, makeFingerprint, noSnapshot } from '../../testbed/live/live-snapshot.ts'
+import { type LiveState, makeFingerprint, noLiveState } from '../../testbed/live/live-state.ts'
 import type { Ui } from '../frame/ui.ts'
 
 const noChange = (): (() => void) => () => undefined
-const nothing = (): LiveSnapshot => noSnapshot
+const nothing = (): LiveState => noLiveState
 
 /** Returns the live view, once the machines are reached. A change that checks may see runs the checks again. */
-export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
-  const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
-  const snapshot = useSyncExternalStore(live?.subscribe ?? noChange, live?.getSnapshot ?? nothing)
-  const fingerprint = makeFingerprint(snapshot)
-  const { activeAt } = snapshot
+export const useLive = ({ machines, recheck }: Ui): LiveState => {
+  const live = useSyncExternalStore(machines.subscribe, machines.getState)?.live
+  const liveState = useSyncExternalStore(live?.subscribe ?? noChange, live?.getState ?? nothing)
+  const fingerprint = makeFingerprint(liveState)
+  const { activeAt } = liveState
   useEffect(() => {
     if (activeAt !== undefined) recheck.outdate()
   }, [recheck, activeAt])
   useEffect(() => {
-    if (fingerprint !== makeFingerprint(noSnapshot)) recheck.fire()
+    if (fingerprint !== makeFingerprint(noLiveState)) recheck.fire()
   }, [recheck, fingerprint])
-  return snapshot
+  return liveState
 }
 
 /** After this many milliseconds without input and without a change, nobody is assumed to look. */
@@ -27,11 +27,11 @@ const updateEvery = 1000
 
 /** Keeps the live view fresh, at the controllers' cost, while its pane is open and somebody seems to look. */
 export const useWatching = ({ machines, keyboard, recheck }: Ui): void => {
-  const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
+  const live = useSyncExternalStore(machines.subscribe, machines.getState)?.live
   useEffect(() => {
     if (live === undefined) return undefined
     const update = (): void => {
-      const changedAt = live.getSnapshot().events.at(-1)?.at ?? 0
+      const changedAt = live.getState().events.at(-1)?.at ?? 0
       const idle = keyboard.idleTime()
       live.setShown(Math.min(idle, Date.now() - changedAt) < idleAfter, idle < 2 * updateEvery)
     }

@@ -62,7 +62,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   })
   const [paste, setPaste] = useState<HeldPaste>()
   const [scroll, setScroll] = useState(0)
-  const opened = useSyncExternalStore(shells.subscribe, shells.getSnapshot)
+  const opened = useSyncExternalStore(shells.subscribe, shells.getState)
   const logged = progress?.answer ?? {}
   const answer = given?.over === JSON.stringify(logged) ? given.answer : logged
   const isWork = drill.causes.every(({ kind }) => kind === 'work')

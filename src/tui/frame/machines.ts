@@ -5,7 +5,7 @@ import type { TestbedConnection } from '../../testbed/connection/connection.ts'
 export interface MachineAccess {
   get(): Promise<TestbedConnection>
   /** Returns the connection, while it exists. */
-  getSnapshot(): TestbedConnection | undefined
+  getState(): TestbedConnection | undefined
   /** Returns the present step of an interrupted command, which has to be finished before the connection is made. */
   getStep(): ProgressStep | undefined
   /** Calls the listener when connection or step change. Returns a function that ends the subscription. */
@@ -44,7 +44,7 @@ export const createAccess = (connect: (report: Report) => Promise<TestbedConnect
   }
   return {
     get: () => connecting ?? begin(),
-    getSnapshot: () => connection,
+    getState: () => connection,
     getStep: () => step,
     subscribe: (listener) => {
       listeners.add(listener)

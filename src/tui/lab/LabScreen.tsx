@@ -79,7 +79,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   useLabRows(ui, lab)
   const step = useSyncExternalStore(ui.machines.subscribe, ui.machines.getStep)
 
-  const opened = useSyncExternalStore(shells.subscribe, shells.getSnapshot)
+  const opened = useSyncExternalStore(shells.subscribe, shells.getState)
   const isInShell = state.panes.focus === 'shell'
   // The shell is opened before its pane is drawn, because a key that is pressed in between would be lost.
   useLayoutEffect(() => {
@@ -161,19 +161,18 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
 }
 
 const nothing: CommandLog = {}
-const unconnected = { subscribe: () => () => undefined, getSnapshot: () => nothing }
+const unconnected = { subscribe: () => () => undefined, getState: () => nothing }
 
 /** Returns the command log of the controllers, which also has commands from before the UI was opened. */
 const useCommandLog = (): CommandLog => {
   const { machines } = useUi()
-  const { subscribe, getSnapshot } =
-    useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.commandLog ?? unconnected
-  return useSyncExternalStore(subscribe, getSnapshot)
+  const { subscribe, getState } = useSyncExternalStore(machines.subscribe, machines.getState)?.commandLog ?? unconnected
+  return useSyncExternalStore(subscribe, getState)
 }
 
 /** Adds the rows of a lab to the live view while that lab is open. */
 const useLabRows = ({ machines, study: { values }, language: { locale } }: Ui, lab: CourseLab): void => {
-  const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
+  const live = useSyncExternalStore(machines.subscribe, machines.getState)?.live
   useEffect(() => {
     const filled = (text: string): string => fillPlaceholders(text, values)
     const rows = (lab.live ?? []).map(({ title, run, args }) => ({

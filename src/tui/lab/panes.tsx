@@ -56,7 +56,7 @@ const LivePane = ({ area, model }: PaneProps): ReactElement => {
   const { paint, language } = useUi()
   const { live, challenge, state } = model
   const hasPicture = mayShowPicture(model) && !state.panes.showsEvents
-  if (!challenge?.isMistakeHidden) return <ClusterPane snapshot={live} size={area} hasPicture={hasPicture} />
+  if (!challenge?.isMistakeHidden) return <ClusterPane liveState={live} size={area} hasPicture={hasPicture} />
   const note = wrapText(language.messages.challenge.inUi.liveHidden, area.columns)
   return <Rows size={area} rows={note.map((row) => paint('quiet', row))} />
 }

@@ -12,7 +12,7 @@ import { findLastStep } from '../../progress/journal/challenges.ts'
 import { findNextLab, type NextLab } from '../../progress/study/next-lab.ts'
 import type { MarkdownPage, PlacedCode } from '../../render/markdown/render.ts'
 import { findChallengeRefusal } from '../../testbed/challenge/refusal.ts'
-import type { LiveSnapshot } from '../../testbed/live/live-snapshot.ts'
+import type { LiveState } from '../../testbed/live/live-state.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
 import { type CheckHelp, drawHelpPage, drawResult, findHelp } from './challenge/challenge-rows.ts'
@@ -42,7 +42,7 @@ export interface LabData {
   readonly age?: number | undefined
   readonly remarks: Remarks
   readonly experiments: Experiments
-  readonly live: LiveSnapshot
+  readonly live: LiveState
   readonly commandLog: CommandLog
   readonly reading: KeptReading
   /** These shells were opened so far. */

@@ -43,7 +43,7 @@ export const useLabModule = (
             ),
           capabilities,
           onCommandEnd: () => recheck.outdate(),
-          onSeen: (...seen) => machines.getSnapshot()?.commandLog.note(...seen)
+          onSeen: (...seen) => machines.getState()?.commandLog.note(...seen)
         })
       },
     [module, machines, capabilities, recheck]

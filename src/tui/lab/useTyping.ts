@@ -34,7 +34,7 @@ export const useTyping = (shells: ShellDeck, dispatch: (action: LabAction) => vo
 
   /** Says why a shell cannot take a block, if it cannot. */
   const isFree = (node: NodeName): boolean => {
-    const shell = shells.getSnapshot()[node]
+    const shell = shells.getState()[node]
     const key = nodeNames.indexOf(node) + 1
     if (shell?.isRunning) say(words.busy({ node, key }))
     else if (shell?.hasInput) say(words.hasInput({ node, key }))

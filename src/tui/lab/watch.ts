@@ -78,7 +78,7 @@ export const watchLab = async (watch: Watch): Promise<void> => {
     const [began, count] = [Date.now(), recheck.getCount()]
     const run = await connection.check(lab, locale, signal)
     signal.throwIfAborted()
-    const doubtful = runs.listDoubtful(run.result.checks, connection.live.getSnapshot().isOverloaded === true)
+    const doubtful = runs.listDoubtful(run.result.checks, connection.live.getState().isOverloaded === true)
     watch.onResult(run.result, { began, isOutdated: count !== recheck.getCount(), doubtful })
     if (doubtful.length > 0) return
     await runs.count(run.result.checks, async () => {

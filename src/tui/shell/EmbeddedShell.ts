@@ -105,7 +105,7 @@ export class EmbeddedShell {
   /** Calls the listener at most once a frame. Returns a function that ends the subscription. */
   readonly subscribe = this.#changes.subscribe
 
-  readonly getSnapshot = (): ShellScreen => {
+  readonly getState = (): ShellScreen => {
     this.#screen ??= this.#draw()
     return this.#screen
   }

@@ -44,7 +44,7 @@ export const ShellPane = (props: ShellPaneProps): ReactElement => {
   const screen = getShellSize(area)
   const { columns, rows } = screen
   useLayoutEffect(() => shell?.resize({ columns, rows }), [shell, columns, rows])
-  const view = useSyncExternalStore(shell?.subscribe ?? noChange, () => shell?.getSnapshot())
+  const view = useSyncExternalStore(shell?.subscribe ?? noChange, () => shell?.getState())
   const running = useRunning(shells)
   const cursor = isFocused ? view?.cursor : undefined
   const head = drawShellTabs(shown, running, hintOf(view, shown, isFocused, messages), isFocused, columns, paint)

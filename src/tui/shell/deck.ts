@@ -41,7 +41,7 @@ export class ShellDeck {
     return () => this.#listeners.delete(listener)
   }
 
-  readonly getSnapshot = (): Shells => this.#shells
+  readonly getState = (): Shells => this.#shells
 
   /** Returns the shell on a controller, and opens it on first use. */
   get(node: NodeName): EmbeddedShell {

@@ -4,14 +4,14 @@ import { loadMessages } from '../../../src/i18n/locale.ts'
 import { findVictim, listFaults, parseFaultOrder } from '../../../src/testbed/faults/menu.ts'
 import { addMoment, describeMoment, type Moment, worksAsBefore } from '../../../src/testbed/faults/moments.ts'
 import { type ClusterState, readClusterState } from '../../../src/testbed/live/cluster-state.ts'
-import { answering, ofGalera, oneVote, snapshotOf, twoVotes } from '../live/clusters.ts'
+import { answering, liveStateOf, ofGalera, oneVote, twoVotes } from '../live/clusters.ts'
 
 const en = { locale: 'en', messages: await loadMessages('en') } as const
 const course = await loadCourse('labs')
 const faults = listFaults(course, en)
 
-const stateOf = (...nodes: Parameters<typeof snapshotOf>) =>
-  readClusterState(snapshotOf(...nodes), { hasVip: true }) as ClusterState
+const stateOf = (...nodes: Parameters<typeof liveStateOf>) =>
+  readClusterState(liveStateOf(...nodes), { hasVip: true }) as ClusterState
 
 const healthy = stateOf()
 const cut = (vip: 'controller1' | 'controller2' | undefined) =>
@@ -29,12 +29,12 @@ const record = (...states: readonly ClusterState[]) =>
 
 describe('the menu of faults', () => {
   it('offers no fault of a service that is not installed', () => {
-    const snapshot = snapshotOf({
+    const liveState = liveStateOf({
       controller1: ofGalera('controller1'),
       controller2: ofGalera('controller2'),
       controller3: ofGalera('controller3')
     })
-    const ids = listFaults(course, en, snapshot).map(({ id }) => id)
+    const ids = listFaults(course, en, liveState).map(({ id }) => id)
     expect(ids).toEqual(expect.arrayContaining(['cut-off', 'hang', 'database-crashes']))
     expect(ids.filter((id) => /broker|keystone|proxy|logins/.test(id))).toEqual([])
   })

@@ -10,32 +10,27 @@ import type { LiveEvent } from '../../../src/testbed/live/change.ts'
 import { type KnownState, listHolders, readClusterState } from '../../../src/testbed/live/cluster-state.ts'
 import { describeState } from '../../../src/testbed/live/cluster-words.ts'
 import { listEventsBetween } from '../../../src/testbed/live/live-events.ts'
-import {
-  keepEarlierAnswers,
-  type LiveNode,
-  type LiveSnapshot,
-  noSnapshot
-} from '../../../src/testbed/live/live-snapshot.ts'
+import { keepEarlierAnswers, type LiveNode, type LiveState, noLiveState } from '../../../src/testbed/live/live-state.ts'
 import { balancerText, clusterText, sampleFor } from '../../probes/live/recorded.ts'
-import { answering, failedFencing, now, ofGalera, oneVote, silent, snapshotOf, twoVotes } from './clusters.ts'
+import { answering, failedFencing, liveStateOf, now, ofGalera, oneVote, silent, twoVotes } from './clusters.ts'
 
 const en = { locale: 'en', messages: await loadMessages('en') } as const
 const zh = { locale: 'zh-CN', messages: await loadMessages('zh-CN') } as const
 
-const stateOf = (snapshot: LiveSnapshot, known?: KnownState) => {
-  const state = readClusterState(snapshot, known)
+const stateOf = (liveState: LiveState, known?: KnownState) => {
+  const state = readClusterState(liveState, known)
   if (state === undefined) throw new Error('there is no picture')
   return state
 }
-const sentenceOf = (snapshot: LiveSnapshot, known?: KnownState) => describeState(stateOf(snapshot, known), en)
-const sidesOf = (snapshot: LiveSnapshot) =>
-  stateOf(snapshot).picture.sides.map(({ nodes, votes, hasQuorum }) => [
+const sentenceOf = (liveState: LiveState, known?: KnownState) => describeState(stateOf(liveState, known), en)
+const sidesOf = (liveState: LiveState) =>
+  stateOf(liveState).picture.sides.map(({ nodes, votes, hasQuorum }) => [
     nodes.map(({ number }) => number),
     votes,
     hasQuorum
   ])
-const drawn = (snapshot: LiveSnapshot, known?: KnownState, spoken = false) =>
-  drawPicture(stateOf(snapshot, known).picture, en.messages, createPaint(false, false, { spoken })).join('\n')
+const drawn = (liveState: LiveState, known?: KnownState, spoken = false) =>
+  drawPicture(stateOf(liveState, known).picture, en.messages, createPaint(false, false, { spoken })).join('\n')
 
 const majority = (parts = {}, vip = false) => ({
   controller2: answering('controller2', { ...twoVotes, ...parts }, { vip }),
@@ -55,7 +50,7 @@ const bmcEvent = (at: number): LiveEvent => ({
 
 describe('the picture of a real cluster', () => {
   it('has one side, the holder of the VIP and the writer while all is well', () => {
-    expect(drawn(snapshotOf())).toBe(
+    expect(drawn(liveStateOf())).toBe(
       [
         '+--------+ +--------+ +--------+',
         '|   c1   |=|   c2   |=|   c3   |',
@@ -70,12 +65,12 @@ describe('the picture of a real cluster', () => {
   })
 
   it('tells a screen reader which database gets the writes', () =>
-    expect(drawn(snapshotOf(), {}, true)).toContain('controller1 runs, holds the VIP. Its database gets the writes.'))
+    expect(drawn(liveStateOf(), {}, true)).toContain('controller1 runs, holds the VIP. Its database gets the writes.'))
 
   it('takes the writer from the HAProxy of the holder', () => {
     const failedOver = { 'haproxy.servers': { text: balancerText('state.db-active-stopped') } }
-    expect(stateOf(snapshotOf({ controller1: answering('controller1', failedOver) })).writers).toEqual(['controller2'])
-    expect(stateOf(snapshotOf({ controller2: answering('controller2', failedOver) })).writers).toEqual(['controller1'])
+    expect(stateOf(liveStateOf({ controller1: answering('controller1', failedOver) })).writers).toEqual(['controller2'])
+    expect(stateOf(liveStateOf({ controller2: answering('controller2', failedOver) })).writers).toEqual(['controller1'])
   })
 
   it('does not exist before the first answers, or before there is a cluster', () => {
@@ -86,26 +81,26 @@ describe('the picture of a real cluster', () => {
         { 'galera.status': { text: 'version\t11\nwsrep_on\tOFF\nwsrep_sst_method\trsync\n' } },
         { without: ['corosync', 'pacemakerd', 'pacemaker-based'] }
       )
-    expect(readClusterState(noSnapshot)).toBeUndefined()
+    expect(readClusterState(noLiveState)).toBeUndefined()
     expect(
-      readClusterState({ ...snapshotOf(), nodes: { ...noSnapshot.nodes, controller1: alone('controller1') } })
+      readClusterState({ ...liveStateOf(), nodes: { ...noLiveState.nodes, controller1: alone('controller1') } })
     ).toBeUndefined()
     expect(
-      readClusterState(snapshotOf(Object.fromEntries(nodeNames.map((node) => [node, unreplicated(node)]))))
+      readClusterState(liveStateOf(Object.fromEntries(nodeNames.map((node) => [node, unreplicated(node)]))))
     ).toBeUndefined()
   })
 
   it('has the votes of Galera until Corosync is set up', () => {
-    const snapshot = snapshotOf({
+    const liveState = liveStateOf({
       controller1: ofGalera('controller1', 'node3-stopped.controller1'),
       controller2: ofGalera('controller2', 'node3-stopped.controller1'),
       controller3: ofGalera('controller3', 'partition-minority.controller3')
     })
-    expect(sidesOf(snapshot)).toEqual([
+    expect(sidesOf(liveState)).toEqual([
       [[1, 2], 2, true],
       [[3], 1, false]
     ])
-    expect(sentenceOf(snapshot)).toBe(
+    expect(sentenceOf(liveState)).toBe(
       'controller1 and controller2 have 2 of 3 votes in Galera, which is quorum. controller3 has 1 of 3 votes in Galera, which is no quorum.'
     )
   })
@@ -115,33 +110,33 @@ describe('the picture of a real cluster', () => {
       'corosync.quorum': clusterText('corosync', 'debian-default-conf', 'controller3', 'quorumtool'),
       'pacemaker.cluster': clusterText('pacemaker', 'debian-default-conf', 'controller3', 'crm_mon')
     }
-    const snapshot = snapshotOf(Object.fromEntries(nodeNames.map((node) => [node, answering(node, parts)])))
-    expect(stateOf(snapshot).votingSystem).toBe('galera')
+    const liveState = liveStateOf(Object.fromEntries(nodeNames.map((node) => [node, answering(node, parts)])))
+    expect(stateOf(liveState).votingSystem).toBe('galera')
   })
 
   it('says that the majority waits until the lost controller is switched off', () => {
-    const snapshot = snapshotOf({ controller1: answering('controller1', oneVote), ...majority(pendingFencing) })
-    expect(sentenceOf(snapshot)).toMatch(
+    const liveState = liveStateOf({ controller1: answering('controller1', oneVote), ...majority(pendingFencing) })
+    expect(sentenceOf(liveState)).toMatch(
       /^controller2 and controller3 have 2 of 3 votes. They wait until controller1 is switched off./
     )
-    expect(drawn(snapshot)).toContain('|FENCING | X |  runs  |')
+    expect(drawn(liveState)).toContain('|FENCING | X |  runs  |')
   })
 
   it('says why nothing moves after a failed fencing', () =>
     expect(
-      sentenceOf(snapshotOf({ controller1: silent('controller1', 'frozen'), ...majority(failedFencing) }))
+      sentenceOf(liveStateOf({ controller1: silent('controller1', 'frozen'), ...majority(failedFencing) }))
     ).toMatch(/^Fencing controller1 has failed/))
 
   it('shows two holders of the VIP, also if one of them hangs', () => {
     for (const controller1 of [answering('controller1', oneVote), silent('controller1', 'frozen')])
-      expect(drawn(snapshotOf({ controller1, ...majority({}, true) }))).toContain('TWO CONTROLLERS HOLD THE VIP')
+      expect(drawn(liveStateOf({ controller1, ...majority({}, true) }))).toContain('TWO CONTROLLERS HOLD THE VIP')
   })
 
   it('shows a second holder only once the first holder has confirmed the VIP since', () => {
     const holdersWith = (asked: number) =>
       listHolders(
         stateOf(
-          snapshotOf({
+          liveStateOf({
             controller1: { ...answering('controller1'), times: { asked, vipSince: now - 60_000 } } as LiveNode,
             controller2: {
               ...answering('controller2', {}, { vip: true }),
@@ -156,13 +151,13 @@ describe('the picture of a real cluster', () => {
   it('gives the VIP to no controller that is off or boots', () => {
     for (const machine of ['stopped', 'running'] as const)
       expect(
-        listHolders(stateOf(snapshotOf({ controller1: silent('controller1', machine), ...majority({}, true) })))
+        listHolders(stateOf(liveStateOf({ controller1: silent('controller1', machine), ...majority({}, true) })))
       ).toEqual(['controller2'])
   })
 
   it('shows no fault while the controllers are frozen for a snapshot', () => {
     const saving = nodeNames.map((node) => [node, { ...silent(node, 'frozen'), isSaving: true }])
-    expect(drawn(snapshotOf(Object.fromEntries(saving)))).toBe(drawn(snapshotOf()))
+    expect(drawn(liveStateOf(Object.fromEntries(saving)))).toBe(drawn(liveStateOf()))
   })
 
   it('keeps the last vote of a Corosync that answers late', () => {
@@ -172,11 +167,11 @@ describe('the picture of a real cluster', () => {
       sample,
       steadySample: keepEarlierAnswers(sampleFor('controller1'), sample)
     }
-    expect(drawn(snapshotOf({ controller1: late }))).toBe(drawn(snapshotOf()))
+    expect(drawn(liveStateOf({ controller1: late }))).toBe(drawn(liveStateOf()))
   })
 
   it('names a hung service first', () =>
-    expect(sentenceOf(snapshotOf({ controller2: answering('controller2', {}, { halted: ['beam.smp'] }) }))).toMatch(
+    expect(sentenceOf(liveStateOf({ controller2: answering('controller2', {}, { halted: ['beam.smp'] }) }))).toMatch(
       /^On controller2, RabbitMQ hangs/
     ))
 
@@ -200,7 +195,7 @@ describe('the picture of a real cluster', () => {
     })
     return fc.assert(
       fc.property(nodes, fc.constantFrom(en, zh), (chosen, language) => {
-        const state = stateOf(snapshotOf(chosen), { votingSystem: 'corosync' })
+        const state = stateOf(liveStateOf(chosen), { votingSystem: 'corosync' })
         expect(
           listNodes(state.picture)
             .map(({ number }) => number)
@@ -218,15 +213,15 @@ describe('a controller that is off', () => {
   const off = { controller1: silent('controller1', 'stopped'), ...majority(pendingFencing) }
 
   it('was fenced if the BMC has switched it off for Pacemaker', () =>
-    expect(sentenceOf(snapshotOf(off, [bmcEvent(now - 500)]))).toMatch(/^The BMC confirms that controller1 is off/))
+    expect(sentenceOf(liveStateOf(off, [bmcEvent(now - 500)]))).toMatch(/^The BMC confirms that controller1 is off/))
 
   it('was not fenced if it has booted since the action of the BMC', () => {
     const booted: LiveEvent = { at: now - 60_000, nodes: ['controller1'], change: { kind: 'booted' } }
-    expect(stateOf(snapshotOf(off, [bmcEvent(now - 70_000), booted])).fenced).toEqual([])
+    expect(stateOf(liveStateOf(off, [bmcEvent(now - 70_000), booted])).fenced).toEqual([])
   })
 
   it('was not fenced if it reboots in an experiment', () => {
-    const before = snapshotOf()
+    const before = liveStateOf()
     const shutdown = {
       at: new Date(now).toISOString(),
       controller: 'controller1',
@@ -236,7 +231,7 @@ describe('a controller that is off', () => {
       durationMs: 1
     } as const
     const after = {
-      ...snapshotOf({ controller1: silent('controller1', 'stopped'), ...majority() }),
+      ...liveStateOf({ controller1: silent('controller1', 'stopped'), ...majority() }),
       fencing: [shutdown]
     }
     expect(sentenceOf({ ...after, events: listEventsBetween(before, after) })).toMatch(/^controller1 is off/)

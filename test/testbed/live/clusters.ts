@@ -1,9 +1,9 @@
-// Snapshots of the live view, made of recorded outputs, for the tests of the picture of a real cluster.
+// States of the live view, made of recorded outputs, for the tests of the picture of a real cluster.
 
 import type { NodeName } from '../../../src/base/topology.ts'
 import type { KnownState } from '../../../src/engines/engine.ts'
 import type { LiveEvent } from '../../../src/testbed/live/change.ts'
-import { type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/testbed/live/live-snapshot.ts'
+import { type LiveNode, type LiveState, noLiveState } from '../../../src/testbed/live/live-state.ts'
 import { clusterText, galeraText, type MachineDifference, sampleFor } from '../../probes/live/recorded.ts'
 
 type Parts = Parameters<typeof sampleFor>[1]
@@ -24,11 +24,8 @@ export const silent = (node: NodeName, machine: KnownState): LiveNode => ({
 })
 
 /** controller1 holds the VIP, unless a node says otherwise. */
-export const snapshotOf = (
-  nodes: Partial<Record<NodeName, LiveNode>> = {},
-  events: LiveEvent[] = []
-): LiveSnapshot => ({
-  ...noSnapshot,
+export const liveStateOf = (nodes: Partial<Record<NodeName, LiveNode>> = {}, events: LiveEvent[] = []): LiveState => ({
+  ...noLiveState,
   at: now,
   nodes: {
     controller1: answering('controller1'),

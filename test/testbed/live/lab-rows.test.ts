@@ -8,10 +8,10 @@ import { describeLiveEvent } from '../../../src/testbed/live/event-words.ts'
 import { listEventsBetween } from '../../../src/testbed/live/live-events.ts'
 import {
   keepEarlierAnswers,
-  type LiveSnapshot,
+  type LiveState,
   makeFingerprint,
-  noSnapshot
-} from '../../../src/testbed/live/live-snapshot.ts'
+  noLiveState
+} from '../../../src/testbed/live/live-state.ts'
 import { buildTable } from '../../../src/tui/cluster/cluster-table.ts'
 import { outputOf, recordedQueries, sampleFor } from '../../probes/live/recorded.ts'
 import { nonce, topology } from '../../probes/recorded.ts'
@@ -51,9 +51,12 @@ describe("a lab's row in the live view", () => {
     ...sampleFor('controller1'),
     labCells: new Map(cells.map((cell) => ['Raft', cell]))
   })
-  const viewWith = (...cells: LabCell[]): LiveSnapshot => ({
-    ...noSnapshot,
-    nodes: { ...noSnapshot.nodes, controller1: { kind: 'answering', sample: sampleWith(...cells), askedAt: new Map() } }
+  const viewWith = (...cells: LabCell[]): LiveState => ({
+    ...noLiveState,
+    nodes: {
+      ...noLiveState.nodes,
+      controller1: { kind: 'answering', sample: sampleWith(...cells), askedAt: new Map() }
+    }
   })
   const shown = (cell: LabCell) => buildTable(viewWith(cell), 0, language).find(({ title }) => title === 'Raft')
 

@@ -6,12 +6,7 @@ import type { Sample } from '../../../src/probes/live/sample.ts'
 import type { SystemId } from '../../../src/probes/live/systems.ts'
 import type { Change, LiveEvent } from '../../../src/testbed/live/change.ts'
 import { appendEvents, listEventsBetween, maxEvents } from '../../../src/testbed/live/live-events.ts'
-import {
-  type LiveNode,
-  type LiveSnapshot,
-  makeFingerprint,
-  noSnapshot
-} from '../../../src/testbed/live/live-snapshot.ts'
+import { type LiveNode, type LiveState, makeFingerprint, noLiveState } from '../../../src/testbed/live/live-state.ts'
 import { brokerText, clusterText, galeraText, sampleFor, timeText } from '../../probes/live/recorded.ts'
 
 /** `at`: when Pacemaker was asked last. */
@@ -23,8 +18,8 @@ const answering = (sample: Sample, at = 1): LiveNode => ({
 
 const report = (system: SystemId, phrase: Phrase): Change => ({ kind: 'report', system, phrase })
 
-const snapshotOf = (nodes: Partial<Record<NodeName, LiveNode>>, at = 1000): LiveSnapshot => ({
-  ...noSnapshot,
+const liveStateOf = (nodes: Partial<Record<NodeName, LiveNode>>, at = 1000): LiveState => ({
+  ...noLiveState,
   at,
   nodes: {
     controller1: answering(sampleFor('controller1')),
@@ -34,11 +29,11 @@ const snapshotOf = (nodes: Partial<Record<NodeName, LiveNode>>, at = 1000): Live
   }
 })
 
-const solved = snapshotOf({})
+const solved = liveStateOf({})
 
 /** The events when some nodes leave the solved state. */
 const changes = (nodes: Partial<Record<NodeName, LiveNode>>, before = solved): readonly Omit<LiveEvent, 'at'>[] =>
-  listEventsBetween(before, snapshotOf(nodes, 2000)).map(({ nodes: about, change }) => ({ nodes: about, change }))
+  listEventsBetween(before, liveStateOf(nodes, 2000)).map(({ nodes: about, change }) => ({ nodes: about, change }))
 
 const silent = (name: NodeName, machine?: 'stopped' | 'frozen' | 'running'): LiveNode => ({
   kind: 'silent',
@@ -49,8 +44,8 @@ const silent = (name: NodeName, machine?: 'stopped' | 'frozen' | 'running'): Liv
 
 describe('what changed between two looks', () => {
   it('is nothing where nothing did, and nothing at the first look', () => {
-    expect(listEventsBetween(solved, snapshotOf({}, 2000))).toEqual([])
-    expect(listEventsBetween(noSnapshot, solved)).toEqual([])
+    expect(listEventsBetween(solved, liveStateOf({}, 2000))).toEqual([])
+    expect(listEventsBetween(noLiveState, solved)).toEqual([])
   })
 
   it('is the size, the component and the state of Galera', () => {
@@ -123,12 +118,12 @@ describe('what changed between two looks', () => {
       { nodes: ['controller2'], change: { kind: 'power', state: 'frozen' } }
     ])
     expect(
-      changes({ controller2: silent('controller2', 'running') }, snapshotOf({ controller2: silent('controller2') }))
+      changes({ controller2: silent('controller2', 'running') }, liveStateOf({ controller2: silent('controller2') }))
     ).toEqual([])
   })
 
   it('is a controller that answers again, or has booted meanwhile', () => {
-    const before = snapshotOf({ controller2: silent('controller2', 'frozen') })
+    const before = liveStateOf({ controller2: silent('controller2', 'frozen') })
     expect(changes({}, before)).toEqual([{ nodes: ['controller2'], change: { kind: 'answers', answers: true } }])
     const booted = answering(sampleFor('controller2', {}, { bootedAt: 8_000_000, without: ['mariadbd'] }))
     expect(changes({ controller2: booted }, before)).toEqual([{ nodes: ['controller2'], change: { kind: 'booted' } }])
@@ -146,7 +141,7 @@ describe('what changed between two looks', () => {
       { change: vip(['controller1'], ['controller1', 'controller2']) }
     ])
     // A controller that falls silent has it until another one does.
-    const fallen = snapshotOf({ controller1: silent('controller1', 'stopped') })
+    const fallen = liveStateOf({ controller1: silent('controller1', 'stopped') })
     expect(listEventsBetween(solved, fallen).map(({ change }) => change.kind)).toEqual(['power'])
     expect(changes({ controller1: silent('controller1', 'stopped'), controller2: there }, fallen)).toEqual([
       { nodes: ['controller2'], change: vip(['controller1'], ['controller2']) }
@@ -157,7 +152,7 @@ describe('what changed between two looks', () => {
     const standby = sampleFor('controller2', {
       'pacemaker.cluster': clusterText('pacemaker', 'standby', 'controller1', 'crm_mon')
     })
-    const before = snapshotOf({
+    const before = liveStateOf({
       controller1: answering(
         sampleFor('controller1', {
           'pacemaker.cluster': clusterText('pacemaker', 'healthy-fencing', 'controller1', 'crm_mon')
@@ -192,7 +187,7 @@ describe('what changed between two looks', () => {
       outcome: 'done' as const
     }))
     const eventsOf = (count: number) =>
-      listEventsBetween(solved, { ...snapshotOf({}, 2000), fencing: fencing.slice(0, count) })
+      listEventsBetween(solved, { ...liveStateOf({}, 2000), fencing: fencing.slice(0, count) })
     expect([eventsOf(2).length, eventsOf(3).length]).toEqual([0, 1])
   })
 
@@ -200,7 +195,7 @@ describe('what changed between two looks', () => {
     const action = { at: '2026-11-22T10:00:00.000Z', controller: 'controller3', durationMs: 900 } as const
     const off = { ...action, action: 'ForceOff', by: 'controller1', outcome: 'done' } as const
     const on = { ...off, at: '2026-11-22T10:00:02.000Z', action: 'On' } as const
-    const after = { ...snapshotOf({}, 2000), fencing: [off, on] }
+    const after = { ...liveStateOf({}, 2000), fencing: [off, on] }
     expect(listEventsBetween({ ...solved, fencing: [off] }, after)).toEqual([
       {
         at: Date.parse(on.at),
@@ -208,7 +203,7 @@ describe('what changed between two looks', () => {
         change: { kind: 'fenced', controller: 'controller3', action: 'On', by: 'controller1', outcome: 'done' }
       }
     ])
-    expect(listEventsBetween(noSnapshot, after)).toEqual([])
+    expect(listEventsBetween(noLiveState, after)).toEqual([])
     expect(listEventsBetween({ ...solved, fencing: [] }, after)).toHaveLength(2)
   })
 })
@@ -297,12 +292,12 @@ describe('the events that are kept', () => {
 
 describe('the fingerprint of the cluster', () => {
   it('is the same where nothing changed but the time, and another one after a change', () => {
-    expect(makeFingerprint(snapshotOf({}, 5000))).toBe(makeFingerprint(solved))
+    expect(makeFingerprint(liveStateOf({}, 5000))).toBe(makeFingerprint(solved))
     const others = [
-      snapshotOf({ controller2: silent('controller2') }),
-      snapshotOf({ controller2: silent('controller2', 'stopped') }),
-      snapshotOf({ controller2: answering(sampleFor('controller2', {}, { without: ['memcached'] })) }),
-      snapshotOf({
+      liveStateOf({ controller2: silent('controller2') }),
+      liveStateOf({ controller2: silent('controller2', 'stopped') }),
+      liveStateOf({ controller2: answering(sampleFor('controller2', {}, { without: ['memcached'] })) }),
+      liveStateOf({
         controller2: answering(sampleFor('controller2', { 'chrony.tracking': { text: timeText.ownClock } }))
       }),
       {

@@ -7,7 +7,7 @@ import type { Channel, ChannelAnswer, MachineState } from '../../../src/engines/
 import { readSample } from '../../../src/probes/live/sample.ts'
 import { queries } from '../../../src/probes/live/systems.ts'
 import { LiveCluster } from '../../../src/testbed/live/live.ts'
-import { keepEarlierAnswers } from '../../../src/testbed/live/live-snapshot.ts'
+import { keepEarlierAnswers } from '../../../src/testbed/live/live-state.ts'
 import { outputOf, sampleFor } from '../../probes/live/recorded.ts'
 import { nonce, topology } from '../../probes/recorded.ts'
 
@@ -104,7 +104,7 @@ const start = (slowness = 1, mayRest = false, isOverloaded = () => false) => {
     stop.abort()
     rmSync(folder, { recursive: true })
   })
-  const kinds = () => live.getSnapshot().events.map(({ change }) => change.kind)
+  const kinds = () => live.getState().events.map(({ change }) => change.kind)
   return {
     ...machines,
     live,
@@ -113,7 +113,7 @@ const start = (slowness = 1, mayRest = false, isOverloaded = () => false) => {
     fencing,
     activity,
     kinds,
-    node: (name: NodeName) => live.getSnapshot().nodes[name]
+    node: (name: NodeName) => live.getState().nodes[name]
   }
 }
 
@@ -135,7 +135,7 @@ describe('the live cluster', () => {
     })
     onTestFinished(() => void vi.mocked(readSample).mockReset())
     await pass(10_000)
-    expect(live.getSnapshot().defect).toMatchObject({ kind: 'defect', cause: { message: 'a bug' } })
+    expect(live.getState().defect).toMatchObject({ kind: 'defect', cause: { message: 'a bug' } })
     expect(nodeNames.map((name) => node(name).kind)).toEqual(['unseen', 'unseen', 'unseen'])
     expect(kinds()).toEqual([])
     vi.mocked(readSample).mockReset()
@@ -151,7 +151,7 @@ describe('the live cluster', () => {
         kind: 'answering',
         sample: { answers: { corosync: { quorum: { votes: 3 } } } }
       })
-    expect(live.getSnapshot().events).toEqual([])
+    expect(live.getState().events).toEqual([])
   })
 
   it('asks each controller once a second over one channel, and dear queries seldom', async () => {
@@ -218,10 +218,10 @@ describe('the live cluster', () => {
   it('tells when another command has worked on the controllers', async () => {
     const { activity, live } = start(1, true)
     vi.useRealTimers()
-    await vi.waitFor(() => expect(live.getSnapshot().at).toBeGreaterThan(0), 5000)
-    expect(live.getSnapshot().activeAt).toBeUndefined()
+    await vi.waitFor(() => expect(live.getState().at).toBeGreaterThan(0), 5000)
+    expect(live.getState().activeAt).toBeUndefined()
     writeFileSync(activity, '')
-    await vi.waitFor(() => expect(live.getSnapshot().activeAt).toBeGreaterThan(0), 5000)
+    await vi.waitFor(() => expect(live.getState().activeAt).toBeGreaterThan(0), 5000)
   })
 
   it('asks all daemons within a second after a sign of a change', async () => {
@@ -271,7 +271,7 @@ describe('the live cluster', () => {
     await pass(5500)
     behaviour.controller2 = 'says nothing'
     await pass(8000)
-    expect([node('controller2').kind, kinds(), live.getSnapshot().isOverloaded]).toEqual(['answering', [], true])
+    expect([node('controller2').kind, kinds(), live.getState().isOverloaded]).toEqual(['answering', [], true])
   })
 
   it('tells at once of a machine whose channel closes and cannot be opened again', async () => {
@@ -311,7 +311,7 @@ describe('the live cluster', () => {
     log.vip = 'controller2'
     await pass(1500)
     expect(kinds()).toContain('vip')
-    expect(live.getSnapshot().events).toContainEqual(
+    expect(live.getState().events).toContainEqual(
       expect.objectContaining({ change: { kind: 'vip', from: ['controller1'], to: ['controller2'] } })
     )
   })
@@ -319,7 +319,7 @@ describe('the live cluster', () => {
   it('tells what the virtual BMC did', async () => {
     const { fencing, live, kinds } = start()
     vi.useRealTimers()
-    await vi.waitFor(() => expect(live.getSnapshot().at).toBeGreaterThan(0), 5000)
+    await vi.waitFor(() => expect(live.getState().at).toBeGreaterThan(0), 5000)
     const action = { at: new Date().toISOString(), controller: 'controller3', action: 'ForceOff', by: 'controller1' }
     writeFileSync(fencing, `${JSON.stringify({ ...action, outcome: 'done', durationMs: 900 })}\n`)
     await vi.waitFor(() => expect(kinds()).toEqual(['fenced']), 5000)

@@ -44,7 +44,7 @@ const newModel = () => ({
 type Model = ReturnType<typeof newModel>
 
 /** Their names and the undo points are lost with the home. */
-const forgetSnapshots = (model: Model) =>
+const forgetStates = (model: Model) =>
   void Object.assign(model, {
     saved: new Map(),
     pointsIn: new Map(),
@@ -230,7 +230,7 @@ const excursion =
         model.unseen.clear()
       },
       onAdoption: () => {
-        forgetSnapshots(model)
+        forgetStates(model)
         model.unseen = new Set(labs)
       }
     })
@@ -389,7 +389,7 @@ const loseHome =
     if (isImportFirst) await getControllers()
     assert.notInclude((await succeed(system, 'status')).stdout, manifest.id)
     assert.deepEqual(await listSolved(system), solved, 'the import has given points back')
-    forgetSnapshots(model)
+    forgetStates(model)
     await noteNewHome(model.workspaces, system, how)
     if (how === 'adopt') return system.quorate(['check', '--all'])
     model.disk = {}

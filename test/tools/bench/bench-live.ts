@@ -69,11 +69,11 @@ const measureDelay = async ({ controllers }: Testbed, name: string): Promise<num
   const stop = new AbortController()
   const running = live.run(stop.signal)
   await setTimeout(22_000 + 1000 * Math.random())
-  const before = readClusterState(live.getSnapshot())
+  const before = readClusterState(live.getState())
   const node = nodeNames.findLast((one) => before && !listHolders(before).includes(one)) ?? 'controller3'
   const shown = Promise.withResolvers<number>()
   live.subscribe(() => {
-    const state = readClusterState(live.getSnapshot())
+    const state = readClusterState(live.getState())
     if (state && shows(state)) shown.resolve(performance.now())
   })
   const began = performance.now()

@@ -8,7 +8,7 @@ import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import { createPaint, toAsciiInPlace } from '../../../src/render/terminal/paint.ts'
 import type { Change, LiveEvent } from '../../../src/testbed/live/change.ts'
 import { appendEvents, listEventsBetween } from '../../../src/testbed/live/live-events.ts'
-import { type LiveNode, type LiveSnapshot, noNodes, noSnapshot } from '../../../src/testbed/live/live-snapshot.ts'
+import { type LiveNode, type LiveState, noLiveState, noNodes } from '../../../src/testbed/live/live-state.ts'
 import { drawCluster } from '../../../src/tui/cluster/cluster.ts'
 import {
   brokerText,
@@ -38,11 +38,11 @@ const answering = (
 
 const at = Date.parse('2026-11-22T10:00:00.000Z')
 
-const snapshotOf = (
+const liveStateOf = (
   nodes: Partial<Record<NodeName, LiveNode>> = {},
   events: readonly LiveEvent[] = []
-): LiveSnapshot => ({
-  ...noSnapshot,
+): LiveState => ({
+  ...noLiveState,
   at,
   nodes: {
     controller1: answering('controller1'),
@@ -54,19 +54,19 @@ const snapshotOf = (
 })
 
 const drawn = (
-  snapshot: LiveSnapshot,
+  liveState: LiveState,
   columns = 80,
   rows = 24,
   locale: keyof typeof messages = 'en',
   paint = plain
 ): readonly string[] =>
-  drawCluster(snapshot, snapshot.at, { columns, rows }, { locale, messages: messages[locale] }, paint)
+  drawCluster(liveState, liveState.at, { columns, rows }, { locale, messages: messages[locale] }, paint)
 
 const row = (rows: readonly string[], title: string): string => rows.find((text) => text.startsWith(`${title} `)) ?? ''
 
 describe('the live cluster as rows', () => {
   it('has a column for each controller and a row for each service that exists', () => {
-    const rows = drawn(snapshotOf())
+    const rows = drawn(liveStateOf())
     expect(rows[0]).toMatch(/^\s+controller1\s+controller2\s+controller3\s*$/)
     expect(row(rows, 'Machine')).toMatch(/✔ up\s+✔ up\s+✔ up/)
     expect(row(rows, 'Galera')).toMatch(/✔ 3 Synced\s+✔ 3 Synced\s+✔ 3 Synced/)
@@ -81,16 +81,16 @@ describe('the live cluster as rows', () => {
   })
 
   it('keeps the number of a resource whose name is shortened', () => {
-    const titles = drawn(snapshotOf(), 50, 40).flatMap((text) => /^fence\S*/.exec(text) ?? [])
+    const titles = drawn(liveStateOf(), 50, 40).flatMap((text) => /^fence\S*/.exec(text) ?? [])
     expect(titles.map((title) => title.slice(-2))).toEqual(['c1', 'c2', 'c3'])
   })
 
   it('has a row below its heading also where only two rows are free', () => {
-    expect(drawn(snapshotOf(), 80, 2)[1]).toMatch(/✔/)
+    expect(drawn(liveStateOf(), 80, 2)[1]).toMatch(/✔/)
   })
 
   it('says it in Chinese', () => {
-    const rows = drawn(snapshotOf(), 80, 24, 'zh-CN')
+    const rows = drawn(liveStateOf(), 80, 24, 'zh-CN')
     expect(row(rows, '机器')).toMatch(/✔ 运行/)
     expect(row(rows, '虚拟 IP')).toMatch(/✔ 在此/)
   })
@@ -99,19 +99,19 @@ describe('the live cluster as rows', () => {
     const nodes = { controller2: answering('controller2', {}, { without: ['memcached'] }) }
     const change = { kind: 'services', state: 'installed', services: ['memcached'] } as const
     const rowAfter = (ago: number) =>
-      row(drawn(snapshotOf(nodes, [{ at: at - ago, nodes: ['controller2'], change }])), 'Memcached')
+      row(drawn(liveStateOf(nodes, [{ at: at - ago, nodes: ['controller2'], change }])), 'Memcached')
     expect(rowAfter(5000)).toMatch(/runs +installed/)
     expect(rowAfter(600_000)).toContain('✖ stopped')
   })
 
   it('shows before anybody has answered', () => {
-    const rows = drawn({ ...noSnapshot, nodes: noNodes })
+    const rows = drawn({ ...noLiveState, nodes: noNodes })
     expect(row(rows, 'Machine')).toMatch(/asking\s+asking\s+asking/)
   })
 
   it('tells what is wrong without colour', () => {
     const rows = drawn(
-      snapshotOf({
+      liveStateOf({
         controller1: answering('controller1', {
           'corosync.quorum': clusterText('corosync', 'no-quorum-stop', 'controller1', 'quorumtool'),
           'chrony.tracking': { text: timeText.ownClock }
@@ -137,7 +137,7 @@ describe('the live cluster as rows', () => {
 
   it('shows who is silent, for how long or why, and what the others say of it', () => {
     const lost = { kind: 'silent', since: at - 7000, machine: undefined, sample: sampleFor('controller1') } as const
-    const rows = drawn(snapshotOf({ controller1: lost, controller3: { ...lost, machine: 'frozen' } }))
+    const rows = drawn(liveStateOf({ controller1: lost, controller3: { ...lost, machine: 'frozen' } }))
     expect(row(rows, 'Machine')).toMatch(/! silent 7s\s+✔ up\s+✖ frozen/)
     expect(row(rows, 'VIP')).toMatch(/! last here/)
     expect(row(rows, 'Galera')).toMatch(/^Galera\s+✔ 3 Synced\s*$/)
@@ -145,14 +145,14 @@ describe('the live cluster as rows', () => {
   })
 
   it('marks what has just changed, in the table and in the strip, and only for a while', () => {
-    const before = snapshotOf()
-    const after = snapshotOf({
+    const before = liveStateOf()
+    const after = liveStateOf({
       controller2: answering('controller2', {}, { vip: true }),
       controller1: answering('controller1', {}, { vip: false })
     })
     const moved = { ...after, events: listEventsBetween(before, after) }
     const rows = drawn(moved)
-    const isBold = (snapshot: LiveSnapshot) => row(drawn(snapshot, 80, 24, 'en', colour), 'VIP').includes('\u001b[1m')
+    const isBold = (liveState: LiveState) => row(drawn(liveState, 80, 24, 'en', colour), 'VIP').includes('\u001b[1m')
     expect(isBold(moved)).toBe(true)
     expect(rows.some((text) => /^\d\d:\d\d:\d\d VIP controller1 → controller2$/.test(text))).toBe(true)
     expect(isBold({ ...moved, at: at + 6000 })).toBe(false)
@@ -164,8 +164,8 @@ describe('the live cluster as rows', () => {
       { 'galera.status': { text: galeraText('partition-minority.controller3') } },
       { without: ['memcached'], cut: ['eth0'] }
     )
-    const after = snapshotOf({ controller2: broken })
-    const text = drawn({ ...after, events: listEventsBetween(snapshotOf(), after) }, 37, 40).join('\n')
+    const after = liveStateOf({ controller2: broken })
+    const text = drawn({ ...after, events: listEventsBetween(liveStateOf(), after) }, 37, 40).join('\n')
     expect(text).not.toContain('…')
     for (const words of ['Memcached', 'stopped', 'non-Primary', 'management cut']) expect(text).toContain(words)
   })
@@ -183,7 +183,7 @@ describe('the live cluster as rows', () => {
       [{ at: at - 5000, nodes: ['controller1'], change: fenced }]
     )
     expect(
-      drawn(snapshotOf({}, events))
+      drawn(liveStateOf({}, events))
         .slice(-2)
         .map((text) => text.slice(9))
     ).toEqual(['controller1: has booted', 'controller1: switched on by controller3'])
@@ -191,7 +191,7 @@ describe('the live cluster as rows', () => {
 
   it('keeps what is wrong where there is little room, and says how much is left out', () => {
     const node = answering('controller2', {}, { without: ['memcached'] })
-    const rows = drawn(snapshotOf({ controller2: node }), 36, 8)
+    const rows = drawn(liveStateOf({ controller2: node }), 36, 8)
     expect(rows.length).toBeLessThanOrEqual(8)
     expect(row(rows, 'Memcac…') || row(rows, 'Memcached')).toContain('✖')
     expect(row(rows, 'Machine')).not.toBe('')
@@ -204,7 +204,7 @@ describe('the live cluster as rows', () => {
       nodes: ['controller1'],
       change: { kind: 'report', system: 'galera', phrase: { key: 'size', from: index, to: index + 1 } }
     })
-    const rows = drawn(snapshotOf({}, [event(1), event(2), event(3)]))
+    const rows = drawn(liveStateOf({}, [event(1), event(2), event(3)]))
     const strip = rows.filter((text) => text.includes('→'))
     expect(strip.map((text) => /(\d) → /.exec(text)?.[1])).toEqual(['3', '2', '1'])
   })
@@ -336,14 +336,14 @@ const nodeOf = (node: NodeName): fc.Arbitrary<LiveNode> => {
   )
 }
 
-const snapshot: fc.Arbitrary<LiveSnapshot> = fc
+const liveState: fc.Arbitrary<LiveState> = fc
   .record({
     controller1: nodeOf('controller1'),
     controller2: nodeOf('controller2'),
     controller3: nodeOf('controller3'),
     events: fc.array(event, { maxLength: 50 })
   })
-  .map(({ events, ...nodes }) => ({ ...noSnapshot, at, nodes, events }))
+  .map(({ events, ...nodes }) => ({ ...noLiveState, at, nodes, events }))
 
 describe('any cluster, in any room', () => {
   it('fits, in both languages, with and without colour and beyond ASCII, and moves nothing', {
@@ -351,7 +351,7 @@ describe('any cluster, in any room', () => {
   }, async () => {
     await fc.assert(
       fc.property(
-        snapshot,
+        liveState,
         fc.integer({ min: 36, max: 100 }),
         fc.integer({ min: 8, max: 30 }),
         fc.constantFrom('en' as const, 'zh-CN' as const),

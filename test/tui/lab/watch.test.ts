@@ -2,14 +2,14 @@ import { describe, expect, it, vi } from 'vitest'
 import type { LabResult } from '../../../src/checks/judge/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import type { LabRun, TestbedConnection } from '../../../src/testbed/connection/connection.ts'
-import { noSnapshot } from '../../../src/testbed/live/live-snapshot.ts'
+import { noLiveState } from '../../../src/testbed/live/live-state.ts'
 import { createAccess } from '../../../src/tui/frame/machines.ts'
 import { makeTrigger } from '../../../src/tui/frame/trigger.ts'
 import { chooseCheckPause, watchLab } from '../../../src/tui/lab/watch.ts'
 
 const noLive = {
   subscribe: () => () => undefined,
-  getSnapshot: () => noSnapshot,
+  getState: () => noLiveState,
   setShown: () => undefined,
   setLabRows: () => undefined,
   askNow: () => undefined
@@ -60,7 +60,7 @@ const watch = async (
     openShell: () => Promise.reject(new Error('no shell')),
     [Symbol.asyncDispose]: async () => say('close'),
     live,
-    commandLog: { note: () => undefined, subscribe: () => () => undefined, getSnapshot: () => ({}) }
+    commandLog: { note: () => undefined, subscribe: () => () => undefined, getState: () => ({}) }
   }
   await watchLab({
     machines: createAccess(async () => {
@@ -87,7 +87,7 @@ describe('watching the checks of a lab', () => {
   it('shows, but does not journal, a run in which a check turns red while this machine is overloaded', async () => {
     let runs = 0
     const check = async () => resultOf(++runs === 1 ? 'pass' : 'error', runs < 4 ? 'fail' : 'not-yet')
-    const live = { ...noLive, getSnapshot: () => ({ ...noSnapshot, isOverloaded: runs < 4 }) }
+    const live = { ...noLive, getState: () => ({ ...noLiveState, isOverloaded: runs < 4 }) }
     const events = await watch({ check, live }, (all) => count(all, 'noted') === 2)
     expect(events.slice(2)).toEqual([
       'result pass,fail',

@@ -58,7 +58,7 @@ describe('an embedded shell', () => {
     prepared.fail(new Error('gone'))
     await until(() => shell.state.kind === 'failed')
     expect(textOf(shell)).toBe('last words')
-    expect(shell.getSnapshot().cursor).toBeUndefined()
+    expect(shell.getState().cursor).toBeUndefined()
     shell.write(bytes('x'))
     shell.resize({ columns: 50, rows: 9 })
     expect(prepared.received).toBe('')
@@ -76,8 +76,8 @@ describe('an embedded shell', () => {
     first.say('ghost')
     second.say('new')
     await shows(shell, 'new')
-    expect(shell.getSnapshot().rows[0]).toBe('new'.padEnd(40))
-    expect(shell.getSnapshot().cursor).toEqual({ x: 3, y: 0 })
+    expect(shell.getState().rows[0]).toBe('new'.padEnd(40))
+    expect(shell.getState().cursor).toEqual({ x: 3, y: 0 })
     expect(shell.wantsApplicationKeys).toBe(false)
   })
 
@@ -88,13 +88,13 @@ describe('an embedded shell', () => {
     shell.subscribe(() => {
       changes += 1
     })
-    const before = shell.getSnapshot()
-    expect(shell.getSnapshot()).toBe(before)
+    const before = shell.getState()
+    expect(shell.getState()).toBe(before)
     const start = performance.now()
     for (let line = 0; line < 2000; line++) prepared.say(`${line}\r\n`)
     await shows(shell, '1999')
     expect(changes).toBeLessThanOrEqual((performance.now() - start) / 16 + 2)
-    expect(shell.getSnapshot()).not.toBe(before)
+    expect(shell.getState()).not.toBe(before)
   })
 
   it('holds a shell up that says more than can be shown, and lets it go on', async () => {
@@ -146,7 +146,7 @@ describe('an embedded shell', () => {
     prepared.say(`e${'\u0301'.repeat(1000)}`)
     prepared.say(`\u001b]2;${'t'.repeat(100_000)}\u0007\u001b]8;;${'u'.repeat(100_000)}\u0007|`)
     await shows(shell, '|')
-    expect(shell.getSnapshot().rows.join('').length).toBeLessThan(40 * 5 * 9 + 1)
+    expect(shell.getState().rows.join('').length).toBeLessThan(40 * 5 * 9 + 1)
   })
 
   it('sends a paste as one where the program can tell, and never with keys in it', async () => {
@@ -189,9 +189,9 @@ describe('an embedded shell', () => {
     const { shell } = await openPrepared([prepared])
     prepared.say('\u001b[?25;7lx')
     await shows(shell, 'x')
-    expect(shell.getSnapshot().cursor).toBeUndefined()
+    expect(shell.getState().cursor).toBeUndefined()
     prepared.say('\u001b[?25hy')
     await shows(shell, 'xy')
-    expect(shell.getSnapshot().cursor).toEqual({ x: 2, y: 0 })
+    expect(shell.getState().cursor).toEqual({ x: 2, y: 0 })
   })
 })

@@ -84,7 +84,7 @@ export const plain = (row: string): string => row.replace(/\u001b\[[0-9;]*m/g, '
 
 export const textOf = (shell: EmbeddedShell): string =>
   shell
-    .getSnapshot()
+    .getState()
     .rows.map((row) => plain(row).trimEnd())
     .join('\n')
     .trimEnd()

@@ -12,7 +12,7 @@ import {
   silentPager
 } from '../../../../src/testbed/host-services/servers/pages.ts'
 import { listEventsBetween } from '../../../../src/testbed/live/live-events.ts'
-import { noSnapshot } from '../../../../src/testbed/live/live-snapshot.ts'
+import { noLiveState } from '../../../../src/testbed/live/live-state.ts'
 
 const pagerAfter = (...bodies: readonly string[]): Pager =>
   bodies.reduce((pager, body, at) => {
@@ -65,7 +65,7 @@ describe('the pager', () => {
 
   it('shows in the log of the cluster when a page opens and when it ends, and not in between', () => {
     const changes = (from: Pager, to: Pager) =>
-      listEventsBetween({ ...noSnapshot, ...from }, { ...noSnapshot, ...to }).map(({ change }) => change)
+      listEventsBetween({ ...noLiveState, ...from }, { ...noLiveState, ...to }).map(({ change }) => change)
     expect(changes(pagerAfter(), pagerAfter('what=a'))).toEqual([{ kind: 'page', what: 'a', isResolved: false }])
     expect(changes(pagerAfter('what=a'), pagerAfter('what=a', 'what=a'))).toEqual([])
     expect(changes(pagerAfter('what=a'), pagerAfter('what=a', 'what=a&resolved=1'))).toMatchObject([

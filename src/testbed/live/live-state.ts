@@ -33,8 +33,8 @@ export type LiveNode =
 
 export type LiveNodes = Readonly<Record<NodeName, LiveNode>>
 
-/** A snapshot is the cluster at one moment. Times are in milliseconds since 1970. */
-export interface LiveSnapshot {
+/** A live state is the cluster at one moment. Times are in milliseconds since 1970. */
+export interface LiveState {
   readonly at: number
   readonly nodes: LiveNodes
   /** The actions of the virtual BMC are listed oldest first. */
@@ -57,7 +57,7 @@ export const noNodes: LiveNodes = {
   controller3: { kind: 'unseen' }
 }
 
-export const noSnapshot: LiveSnapshot = { at: 0, nodes: noNodes, fencing: [], events: [] }
+export const noLiveState: LiveState = { at: 0, nodes: noNodes, fencing: [], events: [] }
 
 export const findSample = (node: LiveNode): Sample | undefined => (node.kind === 'answering' ? node.sample : undefined)
 
@@ -113,5 +113,5 @@ export const keepEarlierAnswers = (before: Sample, after: Sample): Sample => {
 }
 
 /** Returns a text that changes whenever something has changed that checks could find. */
-export const makeFingerprint = ({ nodes, fencing }: LiveSnapshot): string =>
+export const makeFingerprint = ({ nodes, fencing }: LiveState): string =>
   [...nodeNames.map((name) => JSON.stringify(essence(nodes[name]))), fencing.at(-1)?.at ?? ''].join('\n')
