@@ -1,12 +1,7 @@
 /** @returns a function that calls `make` once for each key */
 export const remember = <From, To>(make: (from: From) => To, keyOf: (from: From) => string): ((from: From) => To) => {
   const known = new Map<string, To>()
-  return (from) => {
-    const key = keyOf(from)
-    const made = known.get(key) ?? make(from)
-    known.set(key, made)
-    return made
-  }
+  return (from) => known.getOrInsertComputed(keyOf(from), () => make(from))
 }
 
 /** Makes a value when it is first needed. */

@@ -84,14 +84,14 @@ export const typeable = (messages: Messages, invocation: () => string = () => ow
     // An array is copied, because the iterators of arrays do not work on a proxy.
     if (Array.isArray(value)) return value.map(adapt)
     if ((typeof value !== 'object' && typeof value !== 'function') || value === null) return value
-    const known = proxies.get(value)
-    if (known !== undefined) return known
-    const proxy = new Proxy(value, {
-      get: (target, key, receiver) => adapt(Reflect.get(target, key, receiver)),
-      apply: (target, self, parameters) => adapt(Reflect.apply(target as () => unknown, self, parameters))
-    })
-    proxies.set(value, proxy)
-    return proxy
+    return proxies.getOrInsertComputed(
+      value,
+      () =>
+        new Proxy(value, {
+          get: (target, key, receiver) => adapt(Reflect.get(target, key, receiver)),
+          apply: (target, self, parameters) => adapt(Reflect.apply(target as () => unknown, self, parameters))
+        })
+    )
   }
   return adapt(messages) as Messages
 }

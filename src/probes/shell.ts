@@ -19,15 +19,12 @@ export const scriptFiles = 'src/probes/**/*.{sh,pl,py,erl,sql}'
 const files = new Map<string, string>()
 
 /** Leaves out lines with only a comment, so that a changed comment makes no recording stale. */
-const readScript = (file: string): string => {
-  const text =
-    files.get(file) ??
+const readScript = (file: string): string =>
+  files.getOrInsertComputed(file, () =>
     readFileSync(join(rootFolder, 'src/probes', file), 'utf8')
       .replaceAll('\r\n', '\n')
       .replace(/^[ \t]*(?:(?:#|%%|--)(?:[ !].*)?)?\n/gm, '')
-  files.set(file, text)
-  return text
-}
+  )
 
 /** Files are read when a script is sent, not when the program starts. */
 export const deferShell = (shown: string, makeText: () => string): Shell => ({

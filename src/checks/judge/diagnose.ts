@@ -165,9 +165,7 @@ const causesOf = (
       })
     )
     const key = JSON.stringify(mentioned)
-    const group = groups.get(key) ?? { nodes: [], mentioned }
-    group.nodes.push(node)
-    groups.set(key, group)
+    groups.getOrInsert(key, { nodes: [], mentioned }).nodes.push(node)
   }
   return [...groups.values()].map((group) => ({ definition, ...group }))
 }

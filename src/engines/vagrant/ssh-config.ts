@@ -21,7 +21,7 @@ export const parseSshConfig = (text: string): ReadonlyMap<string, SshTarget> => 
       current = new Map()
       hosts.set(value, current)
       // The first of several keys counts.
-    } else if (current !== undefined && !current.has(key)) current.set(key, unquoted(value))
+    } else current?.getOrInsert(key, unquoted(value))
   }
   return new Map(
     [...hosts].flatMap(([name, options]) => {

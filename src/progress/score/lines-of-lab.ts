@@ -6,7 +6,8 @@ type Journal = readonly JournalLine[]
 const grouped = new WeakMap<Journal, ReadonlyMap<string | undefined, Journal>>()
 
 export const listLinesOfLab = (journal: Journal, lab: string): Journal => {
-  const byLab = grouped.get(journal) ?? Map.groupBy(journal, (line) => ('lab' in line ? line.lab : undefined))
-  grouped.set(journal, byLab)
+  const byLab = grouped.getOrInsertComputed(journal, () =>
+    Map.groupBy(journal, (line) => ('lab' in line ? line.lab : undefined))
+  )
   return byLab.get(lab) ?? []
 }

@@ -49,8 +49,7 @@ export class SharedRound {
         sharedAs !== undefined || part.experiment.neededLabs.includes(experiment.lab.id)
       if (behind.some(isAwaited)) continue
       this.#waiting.delete(part)
-      const results = started.get(sharedAs ?? part) ?? run()
-      started.set(sharedAs ?? part, results)
+      const results = started.getOrInsertComputed(sharedAs ?? part, () => run())
       resolve(results)
     }
   }

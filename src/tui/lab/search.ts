@@ -73,14 +73,12 @@ export const searchPassages = <Found extends Passage>(
   passages: readonly Found[],
   typed: string
 ): readonly Hit<Found>[] => {
-  const term = typed
-    .trim()
-    .replace(/\s+/g, ' ')
-    .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-  if (term === '') return []
+  const words = typed.trim().replace(/\s+/g, ' ')
+  if (words === '') return []
+  const term = RegExp.escape(words)
   const anywhere = new RegExp(term, 'i')
   const word = new RegExp(
-    `${/^[a-z\d]/i.test(term) ? '(?<![a-z\\d])' : ''}${term}${/[a-z\d]$/i.test(term) ? 's?(?![a-z\\d])' : ''}`,
+    `${/^[a-z\d]/i.test(words) ? '(?<![a-z\\d])' : ''}${term}${/[a-z\d]$/i.test(words) ? 's?(?![a-z\\d])' : ''}`,
     'i'
   )
   const exactly = new RegExp(`^${term}s?$`, 'i')

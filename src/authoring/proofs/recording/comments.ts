@@ -32,7 +32,5 @@ const stripped = new Map<string, string>()
  * The parser only decides what may go, because a digest of its own output would change with its next version.
  */
 export const stripShellComments = (text: string): string => {
-  const known = stripped.get(text) ?? strip(text)
-  stripped.set(text, known)
-  return known
+  return stripped.getOrInsertComputed(text, () => strip(text))
 }

@@ -17,9 +17,7 @@ const imageDigests = new Map<Release, Promise<string>>()
 /** The digest uses one fixed architecture, so that a recording is valid on every machine. */
 export const hashImage = (release: Release): Promise<string> => {
   const target = { architecture: { debian: 'amd64', engine: 'x86_64' }, release } as const
-  const known = imageDigests.get(release) ?? hashRecipe(recipeFolder, target)
-  imageDigests.set(release, known)
-  return known
+  return imageDigests.getOrInsertComputed(release, () => hashRecipe(recipeFolder, target))
 }
 
 /** Building the scripts anew for each recording would take most of the time of a replay. */
@@ -28,13 +26,13 @@ const sectionDigests = new Map<string, string>()
 /** Hashes a section's script with the program that runs it, and with the sections that decide whether it runs. */
 export const hashSection = (section: NamedSection, topology: Topology): string => {
   const key = `${topology.prefix} ${nameSection(section)}`
-  const known = sectionDigests.get(key)
-  if (known !== undefined) return known
-  const deciding = getProbe(section.probe).absentWithout ?? []
-  const sections = listSections([section.probe]).filter(({ name }) => name === section.name || deciding.includes(name))
-  const made = hashValue(nodeNames.map((node) => buildScript(sections, { node, topology }, 'nonce', 1).text))
-  sectionDigests.set(key, made)
-  return made
+  return sectionDigests.getOrInsertComputed(key, () => {
+    const deciding = getProbe(section.probe).absentWithout ?? []
+    const sections = listSections([section.probe]).filter(
+      ({ name }) => name === section.name || deciding.includes(name)
+    )
+    return hashValue(nodeNames.map((node) => buildScript(sections, { node, topology }, 'nonce', 1).text))
+  })
 }
 
 export const hashDescription = (lab: CourseLab): string => hashValue(buildDescriptionScript(getSubject([lab])))

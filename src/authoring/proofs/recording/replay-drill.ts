@@ -32,11 +32,10 @@ const unrecorded = (rehearsal: Rehearsal, fault: RecordingFault): DrillReplay =>
 const passedLabs = new WeakMap<Course, Map<CourseLab, Promise<boolean>>>()
 
 const haveLabsPassed = async (course: Course, { drill }: Rehearsal): Promise<boolean> => {
-  const known = passedLabs.get(course) ?? new Map<CourseLab, Promise<boolean>>()
-  passedLabs.set(course, known)
+  const known = passedLabs.getOrInsertComputed(course, () => new Map<CourseLab, Promise<boolean>>())
   for (const lab of listDrillLabs(course, drill)) {
-    if (!known.has(lab)) known.set(lab, hasSolvedPassed(course, lab, getMainRelease(course)))
-    if (!(await known.get(lab))) return false
+    if (!(await known.getOrInsertComputed(lab, () => hasSolvedPassed(course, lab, getMainRelease(course)))))
+      return false
   }
   return true
 }

@@ -26,8 +26,7 @@ export const readCmapNodes = (cmap: Cmap): readonly ConfiguredNode[] => {
   for (const [key, value] of cmap) {
     const [, at, field = ''] = /^nodelist\.node\.(\d{1,3})\.(\w+)$/.exec(key) ?? []
     if (at === undefined) continue
-    const node = nodes.get(at) ?? { id: '', name: '', addresses: new Map<number, string>() }
-    nodes.set(at, node)
+    const node = nodes.getOrInsertComputed(at, () => ({ id: '', name: '', addresses: new Map<number, string>() }))
     const link = /^ring([0-7])_addr$/.exec(field)?.[1]
     if (field === 'nodeid') node.id = value
     else if (field === 'name') node.name = value

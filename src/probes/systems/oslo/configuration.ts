@@ -47,8 +47,7 @@ const addFile = (sections: Map<string, Map<string, string>>, text: string): Brok
     if (line.startsWith('[')) {
       const name = sectionName(line)
       if (name === undefined) return broken
-      section = sections.get(name) ?? new Map()
-      sections.set(name, section)
+      section = sections.getOrInsertComputed(name, () => new Map())
     } else if (!/^[#;]/.test(line)) {
       const [key, value] = splitAssignment(line) ?? []
       // An option before the first section is invalid, too.

@@ -178,8 +178,7 @@ export const createPower = (options: PowerOptions): Power => {
   }
 
   const enqueue = async (node: NodeName, type: ResetType, by: string): Promise<PowerOutcome | 'needless'> => {
-    const queue = queues.get(node) ?? { last: Promise.resolve(), length: 0 }
-    queues.set(node, queue)
+    const queue = queues.getOrInsertComputed(node, () => ({ last: Promise.resolve(), length: 0 }))
     if (queue.length >= maxQueueLength) return 'busy'
     queue.length += 1
     const mine = queue.last.then(() => perform(node, type, by))
