@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { findNodePackage, minimumNode } from './node-version.js'
+import { findNodePackage, isNewEnough, minimumNode } from './node-version.js'
 import { runNpm } from './npm.js'
 import { replaceFolder } from './replace-folder.js'
 import { SetupFailed } from './setup-errors.js'
@@ -24,7 +24,8 @@ export const hasFetchedNode = (folder) => fromNpm !== undefined && existsSync(ge
  * @param {import('./messages.js').Messages} messages
  */
 export const fetchNode = async (folder, messages) => {
-  const has = process.versions.node
+  const { node } = process.versions
+  const has = isNewEnough(node) ? messages.withoutTypeScript(node) : node
   if (fromNpm === undefined) {
     const platform = `${process.platform}-${process.arch}`
     throw new SetupFailed(3, messages.noNode({ has, needs: minimumNode, platform }))

@@ -7,6 +7,8 @@ const english = {
   /** @type {(p: { has: string, needs: number, platform: string }) => string} */
   noNode: (p) =>
     `This machine has Node ${p.has} and Quorate needs ${p.needs} or newer, but npm has none for ${p.platform}. Install a newer Node (https://nodejs.org) and try again.`,
+  /** @type {(version: string) => string} */
+  withoutTypeScript: (version) => `${version} in a build that cannot run TypeScript,`,
   nodeDoesNotStart:
     'Quorate could not be set up: the Node that it has fetched does not start on this machine. On Linux, a library is usually missing. Install the package libatomic1 (on Fedora: libatomic), and try again.',
   fetchingPackages: 'Installing the packages that Quorate is made of, about 200 MB. It takes a minute or two.',
@@ -47,6 +49,7 @@ const chinese = {
     `本机的 Node 是 ${p.has}，Quorate 需要 ${p.needs} 或更新版本：正在把 Node ${p.brings} 下载到 ${p.folder}（只需一次，约 200 MB）。自行安装较新的 Node（https://nodejs.org）也可以。`,
   noNode: (p) =>
     `本机的 Node 是 ${p.has}，Quorate 需要 ${p.needs} 或更新版本，而 npm 上没有适用于 ${p.platform} 的版本。请先安装较新的 Node（https://nodejs.org），再试一次。`,
+  withoutTypeScript: (version) => `${version}（这个构建不能运行 TypeScript）`,
   nodeDoesNotStart:
     'Quorate 没有准备好：下载的 Node 无法在本机启动。在 Linux 上，通常是缺少一个库。请安装软件包 libatomic1（Fedora 上为 libatomic），再试一次。',
   fetchingPackages: '正在安装 Quorate 所用的软件包，约 200 MB，需要一两分钟。',

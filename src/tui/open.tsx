@@ -1,9 +1,7 @@
 import { once } from 'node:events'
 import type { ReadStream, WriteStream } from 'node:tty'
-import { setFlagsFromString } from 'node:v8'
 import { render } from 'ink'
 import type { Job, Report } from '../base/job.ts'
-import { collectGarbage } from '../base/own-process/garbage.ts'
 import { getWindowSize } from '../base/own-process/window-size.ts'
 import { canCopy, copyToClipboard } from '../base/programs/clipboard.ts'
 import { attachShell, stopAsJob } from '../base/programs/terminal.ts'
@@ -191,14 +189,6 @@ export const openUi = async (
   // The mouse is also released after a crash.
   process.on('exit', leaveMouse)
   await Promise.all([instance.waitUntilRenderFlush(), noteUiDrawing(home, true)])
-  // The UI stays open for hours, and V8 would let garbage grow to a hundred megabytes. These flags keep the space for
-  // new objects at the size that the first frame needed, and collect old ones early.
-  setFlagsFromString('--semi-space-growth-factor=1')
-  setFlagsFromString('--optimize-for-size')
-  // V8's strongest compiler takes 10 MB for its work, which the process keeps afterwards.
-  setFlagsFromString('--max-optimized-bytecode-size=0')
-  // V8 applies the flags with its next full collection, which may not come before the heap has doubled.
-  collectGarbage()
   try {
     const code = await instance.waitUntilExit()
     return typeof code === 'number' || isSwitchRequest(code) ? code : 0

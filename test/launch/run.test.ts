@@ -72,7 +72,9 @@ const bareProject = () => {
     'bin/package.json': '{ "type": "module" }'
   })
   cpSync('src/launch', join(root, 'src/launch'), { recursive: true })
-  writeFileSync(join(root, 'src/launch/build.js'), buildScript)
+  for (const name of ['run-tests', 'test-arguments', 'test-summary'])
+    cpSync(`test/tools/${name}.ts`, join(root, `test/tools/${name}.ts`))
+  writeFileSync(join(root, 'src/launch/build.ts'), buildScript)
   chmodSync(join(root, 'bin/npm'), 0o755)
 
   const start = (task: readonly string[], environment: NodeJS.ProcessEnv = {}): Running =>

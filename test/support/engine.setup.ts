@@ -15,7 +15,7 @@ declare module 'vitest' {
 const decide = async ({ name }: TestProject): Promise<EngineVerdict> => {
   // `npm test` passes with what it can run, also in a container that sets CI. The end-to-end tests of `.ci/run` fail there.
   const isCi = process.env['CI'] === 'true' && name !== 'smoke'
-  // src/launch/run.js sets it, from `--yes` or the answer to its question.
+  // test/tools/run-tests.ts sets it, from `--yes` or the answer to its question.
   const mayInstall = process.env['CI'] === 'true' || process.env['QUORATE_TEST_MAY_INSTALL'] === 'true'
   const needs = await findEngineNeeds()
   const verdict = engineVerdict(needs, { mayInstall, isCi })

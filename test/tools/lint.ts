@@ -84,7 +84,7 @@ const checks: readonly Check[] = [
     '--error-on-warnings',
     '--max-diagnostics=none'
   ),
-  // This check includes the plain JavaScript of src/launch, which has its types in doc comments.
+  // This check includes the JavaScript files of src/launch, which have its types in doc comments.
   tool('types (tsc)', 'typescript/bin/tsc', '--project', '.'),
   tool('types of the web page (tsc)', 'typescript/bin/tsc', '--project', 'src/class/web/browser'),
   tool('types of the site (tsc)', 'typescript/bin/tsc', '--project', 'src/authoring/site/browser'),

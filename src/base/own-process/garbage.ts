@@ -1,10 +1,7 @@
-/**
- * Collects all garbage now. The modules are loaded here, because most runs never need them.
- * @param flavor `last-resort` takes longer, and also gives the space for new objects back
- */
-export const collectGarbage = (flavor: 'regular' | 'last-resort' = 'regular'): void => {
+/** The modules are loaded here, because most runs never need them. */
+const collectGarbage = (): void => {
   process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc')
-  process.getBuiltinModule('node:vm').runInNewContext('gc')({ flavor })
+  process.getBuiltinModule('node:vm').runInNewContext('gc')()
 }
 
 /**
@@ -13,8 +10,7 @@ export const collectGarbage = (flavor: 'regular' | 'last-resort' = 'regular'): v
  * room.
  */
 export const preventDeadlockAtExit = (): void => {
-  const onExit = (): void => collectGarbage()
-  process.on('exit', onExit)
+  process.on('exit', collectGarbage)
   // A program that runs to its end is not affected, and is spared the time.
-  process.once('beforeExit', () => process.off('exit', onExit))
+  process.once('beforeExit', () => process.off('exit', collectGarbage))
 }

@@ -1,5 +1,6 @@
 // This module decodes every file that a user brings: rosters, courses, lessons and adjustments.
 
+import { isUtf8 } from 'node:buffer'
 import iconv from 'iconv-lite'
 import { chardet } from 'jschardet'
 
@@ -52,10 +53,15 @@ const sampleOf = (text: string): string => {
   return [...new Set(firstWords)].join(' ')
 }
 
-export const decodeText = (content: Buffer): DecodedText => {
+const guessEncoding = (content: Buffer): string => {
   const options = { includeEncodings, maxBytes: content.length + 1, compatNames: false }
   // The library names no encoding for a file that begins as a picture or a program does, for example with "BM".
-  const encoding = chardet.detect(evidenceIn(content), options).encoding ?? 'utf-8'
+  return chardet.detect(evidenceIn(content), options).encoding ?? 'utf-8'
+}
+
+export const decodeText = (content: Buffer): DecodedText => {
+  // The first guess unpacks the library's models, which takes 60 ms. UTF-16 has zero bytes, and may be valid UTF-8.
+  const encoding = isUtf8(content) && !content.includes(0) ? 'utf-8' : guessEncoding(content)
   // With a byte order mark, the name is `utf-16` for both orders, and iconv-lite does not read the mark.
   const defaultEncoding = content[0] === 0xfe ? 'utf-16be' : 'utf-16le'
   const marked = iconv.decode(content, encoding, { stripBOM: false, defaultEncoding })

@@ -1,9 +1,7 @@
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
-import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
 import { Interrupted, internalError } from '../../base/errors.ts'
-import { collectGarbage } from '../../base/own-process/garbage.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Credit } from '../../progress/score/grade.ts'
 import type { EditDecision } from '../finding.ts'
@@ -30,7 +28,7 @@ export interface GradingTask {
 /** A thread needs about 100 MB. */
 const maxWorkers = 2
 
-/** With more files, the results need so much memory that grading gives up speed to stay below 400 MB. */
+/** With more files, the results need so much memory that only one thread grades. */
 const maxFilesAtFullSpeed = 300
 
 /** One file, or the start of a thread, gets this many milliseconds. An ordinary file takes a thousandth of that. */
@@ -46,14 +44,6 @@ export const gradeFilesInPool = async (
   signal: AbortSignal,
   onDone: (done: number) => void
 ): Promise<readonly SubmissionResult[]> => {
-  const isLarge = files.length > maxFilesAtFullSpeed
-  // V8 would let the garbage of a large class grow to several times its results.
-  setFlagsFromString(`--heap-growing-percent=${isLarge ? 20 : 40}`)
-  if (isLarge) {
-    setFlagsFromString('--semi-space-growth-factor=1')
-    // The space for new objects has already grown to 64 MB while the course was read.
-    collectGarbage('last-resort')
-  }
   const taken: SubmissionResult[] = []
   const share = shareCredits()
   let next = 0
@@ -84,7 +74,7 @@ export const gradeFilesInPool = async (
       await worker?.terminate()
     }
   }
-  const workers = Math.min(files.length, availableParallelism(), isLarge ? 1 : maxWorkers)
+  const workers = Math.min(files.length, availableParallelism(), files.length > maxFilesAtFullSpeed ? 1 : maxWorkers)
   await Promise.all(Array.from({ length: workers }, work))
   return makeIdsDistinct(taken)
 }

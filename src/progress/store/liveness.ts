@@ -52,8 +52,6 @@ const isListening = async (path: string): Promise<boolean> => {
   }
 }
 
-/** @param born is the `getOwnMark` of that process. Earlier releases wrote no mark on systems without /proc. */
-export const isAlive = async ({ pid, born }: { readonly pid: number; readonly born: string }): Promise<boolean> => {
-  if (born === '') return false
-  return /^\d+$/.test(born) ? born === (await readStartTime(pid)) : isListening(born)
-}
+/** @param born is the `getOwnMark` of that process */
+export const isAlive = async ({ pid, born }: { readonly pid: number; readonly born: string }): Promise<boolean> =>
+  /^\d+$/.test(born) ? born === (await readStartTime(pid)) : isListening(born)

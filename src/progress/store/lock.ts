@@ -14,7 +14,7 @@ import { getOwnMark, isAlive } from './liveness.ts'
 const holderSchema = z.object({
   pid: z.int().positive(),
   /** The mark distinguishes the process from a later process with the same id: see `getOwnMark`. */
-  born: z.string(),
+  born: z.string().min(1),
   command: z.string().max(200),
   since: z.string(),
   /** The lock was taken at this path. A copied home has the file, too, and must not end the original's process. */

@@ -48,7 +48,7 @@ const requireTimeLeft = async (home: Home, study: Study): Promise<void> => {
   if (findExamState({ ...study, briefing }, study.exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
 }
 
-/** Records a skip as an empty answer, which every version reads. So no answer earns points after the outcome shows. */
+/** Records a skip as an empty, wrong answer. So no later answer earns points after the outcome shows. */
 export const skipQuestion = async (home: Home, study: Study, lab: CourseLab, question: Question): Promise<void> => {
   if (isAnswered(study, lab, question)) return
   await requireTimeLeft(home, study)

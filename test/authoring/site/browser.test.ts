@@ -8,7 +8,7 @@ import { type Browser, type BrowserContextOptions, chromium, type Page } from 'p
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { renderPage } from '../../../src/class/web/page.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { bundlePage } from '../../../src/launch/bundle.js'
+import { bundlePage } from '../../../src/launch/bundle.ts'
 import { browserProgram } from '../../grading/report/browser.ts'
 import { quorate } from '../../support/program.ts'
 import { needs } from '../../support/programs.ts'

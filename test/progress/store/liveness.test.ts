@@ -6,7 +6,7 @@ describe('a process on a system without /proc', () => {
     expect(await isAlive({ pid: process.pid, born: await listenUntilExit() })).toBe(true)
   })
 
-  it.each(['/nowhere/quorate-0123', ''])('is not another one that has got its number (mark "%s")', async (born) => {
-    expect(await isAlive({ pid: process.pid, born })).toBe(false)
+  it('is not another one that has got its number', async () => {
+    expect(await isAlive({ pid: process.pid, born: '/nowhere/quorate-0123' })).toBe(false)
   })
 })

@@ -4,19 +4,16 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { folderWith } from '../support/folder.ts'
 
-/**
- * Builds a project whose bundler ends in an error.
- * @param {string} error as an expression
- */
-const buildEndingIn = (error) => {
+/** Builds a project whose bundler ends in an error. */
+const buildEndingIn = (error: string) => {
   const root = folderWith({
     'package.json': '{ "type": "module" }',
     'package-lock.json': '{}',
     'node_modules/.quorate': ''
   })
   cpSync('src/launch', join(root, 'src/launch'), { recursive: true })
-  writeFileSync(join(root, 'src/launch/bundle.js'), `export const bundle = async () => { throw ${error} }`)
-  const { status, stderr } = spawnSync(process.execPath, [join(root, 'src/launch/build.js')], {
+  writeFileSync(join(root, 'src/launch/bundle.ts'), `export const bundle = async () => { throw ${error} }`)
+  const { status, stderr } = spawnSync(process.execPath, [join(root, 'src/launch/build.ts')], {
     encoding: 'utf8',
     env: { ...process.env, LC_ALL: 'C.UTF-8' }
   })
@@ -24,12 +21,8 @@ const buildEndingIn = (error) => {
   return { exitCode: status, stderr, keepsPackages: existsSync(join(root, 'node_modules/.quorate')) }
 }
 
-/**
- * An error as esbuild throws it.
- * @param {string} text
- * @param {string} file
- */
-const complaint = (text, file) =>
+/** An error as esbuild throws it. */
+const complaint = (text: string, file: string) =>
   `Object.assign(new Error('Build failed'), { errors: [${JSON.stringify({ text, location: { file } })}] })`
 
 describe('a build that fails', () => {

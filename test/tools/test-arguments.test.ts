@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { readTestArguments } from '../../src/launch/test-arguments.js'
+import { readTestArguments } from './test-arguments.ts'
 
-/** @param {readonly string[]} typed */
-const read = (typed, environment = {}) => readTestArguments(typed, ['unit', 'smoke'], environment)
+const read = (typed: readonly string[], environment = {}) => readTestArguments(typed, ['unit', 'smoke'], environment)
 
 describe('the arguments of npm test', () => {
   it('allow no installation by default', () => {

@@ -1,14 +1,20 @@
 /** The tests of these projects of Vitest use real controllers. */
 const onControllers = ['smoke', 'e2e']
 
-/**
- * Reads the arguments of `npm test` and `npm run test:full`. `extra` has the arguments for Vitest.
- * @param {readonly string[]} typed
- * @param {readonly string[]} projects those that run unless `--project` names others
- * @param {NodeJS.ProcessEnv} environment
- * @returns {{ extra: string[], mayInstall: boolean, needsEngine: boolean, needsBrowser: boolean }}
- */
-export const readTestArguments = (typed, projects, environment) => {
+interface TestArguments {
+  /** Vitest gets these arguments. */
+  readonly extra: readonly string[]
+  readonly mayInstall: boolean
+  readonly needsEngine: boolean
+  readonly needsBrowser: boolean
+}
+
+/** Reads the arguments of `npm test` and `npm run test:full`. The `projects` run unless `--project` names others. */
+export const readTestArguments = (
+  typed: readonly string[],
+  projects: readonly string[],
+  environment: NodeJS.ProcessEnv
+): TestArguments => {
   const own = typed.filter((word) => word !== '--yes' && word !== '-y')
   const named = own.flatMap((word, index) =>
     own[index - 1] === '--project' ? word : (/^--project=(.*)/.exec(word)?.[1] ?? [])

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { collectNotices } from '../../src/launch/licences.js'
+import { collectNotices } from '../../src/launch/licences.ts'
 import { folderWith } from '../support/folder.ts'
 
-/** @param {number} bytesInOutput */
-const input = (bytesInOutput) => ({ bytesInOutput })
+const input = (bytesInOutput: number) => ({ bytesInOutput })
 
 describe('the licence notices of a bundle', () => {
   it('are those of the packages whose code is in it, once each', () => {

@@ -12,13 +12,13 @@ const withoutText =
 /** This pattern matches the folder of a package in the path of one of its files. */
 const packageFolder = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/
 
-/**
- * @param {string} root
- * @param {{ outputs: Readonly<Record<string, { inputs: Readonly<Record<string, { bytesInOutput: number }>> }>> }} bundle
- *   esbuild's metafile
- * @returns {string} the text of each package's notices
- */
-export const collectNotices = (root, { outputs }) => {
+/** This part of esbuild's metafile says how much of each source is in each file of a bundle. */
+export interface BundledFiles {
+  readonly outputs: Readonly<Record<string, { readonly inputs: Readonly<Record<string, { bytesInOutput: number }>> }>>
+}
+
+/** Returns the text of the notices of each package in a bundle. */
+export const collectNotices = (root: string, { outputs }: BundledFiles): string => {
   const folders = Object.values(outputs)
     .flatMap(({ inputs }) => Object.entries(inputs))
     .flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? (packageFolder.exec(file)?.[0] ?? []) : []))

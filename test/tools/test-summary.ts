@@ -1,14 +1,31 @@
 import { relative } from 'node:path'
 
+interface FileResult {
+  readonly name: string
+  readonly startTime: number
+  readonly endTime: number
+  readonly assertionResults?: readonly { readonly status: string; readonly meta?: { readonly skipped?: string } }[]
+}
+
+interface ReportOfFiles<Key extends keyof FileResult> {
+  readonly testResults?: readonly Pick<FileResult, 'name' | Key>[]
+}
+
+/** These are the needed parts of Vitest's JSON report. */
+export interface TestReport extends ReportOfFiles<keyof FileResult> {
+  readonly numPassedTests: number
+  readonly numFailedTests: number
+}
+
 /**
  * Makes the last line of `npm test`, for people and for tools that read only that line.
  * A run that broke without a failed test (a file that does not load, a setup that throws, no report at all)
  * counts as one failure, and so does a run without tests.
- * @param {{ numPassedTests: number, numFailedTests: number } | undefined} report vitest's JSON report, if it wrote one
- * @param {number} exitCode vitest's
- * @returns {{ line: string, exitCode: number }}
  */
-export const summarizeTests = (report, exitCode) => {
+export const summarizeTests = (
+  report: Pick<TestReport, 'numPassedTests' | 'numFailedTests'> | undefined,
+  exitCode: number
+): { readonly line: string; readonly exitCode: number } => {
   const passed = report?.numPassedTests ?? 0
   const failedTests = report?.numFailedTests ?? 0
   const isBroken = exitCode !== 0 || passed + failedTests === 0
@@ -19,18 +36,11 @@ export const summarizeTests = (report, exitCode) => {
   }
 }
 
-/** @typedef {{ status: string, meta?: { skipped?: string } }} TestResult */
-
 /** This text is for a test that names no reason. */
 const otherReason = 'They were not selected, are for another system, or follow a failure.'
 
-/**
- * Lists the skipped tests by reason and file, as lines to print.
- * @param {{ testResults?: readonly { name: string, assertionResults?: readonly TestResult[] }[] } | undefined} report
- * @param {string} root
- * @returns {string[]}
- */
-export const listSkipped = (report, root) => {
+/** Lists the skipped tests by reason and file, as lines to print. */
+export const listSkipped = (report: ReportOfFiles<'assertionResults'> | undefined, root: string): readonly string[] => {
   const skipped = (report?.testResults ?? []).flatMap(({ name, assertionResults = [] }) =>
     assertionResults
       .filter(({ status }) => status !== 'passed' && status !== 'failed')
@@ -38,21 +48,18 @@ export const listSkipped = (report, root) => {
   )
   return [...new Set(skipped.map(({ reason }) => reason))].flatMap((reason) => {
     const files = skipped.filter((one) => one.reason === reason).map(({ file }) => file)
-    /** @param {string} file */
-    const row = (file) => `${String(files.filter((one) => one === file).length).padStart(8)}  ${file}`
+    const row = (file: string): string => `${String(files.filter((one) => one === file).length).padStart(8)}  ${file}`
     // With `-t`, the rows would name all files.
     const rows = reason === otherReason ? [] : [...new Set(files)].sort().map(row)
     return [`${files.length} skipped. ${reason}`, ...rows, '']
   })
 }
 
-/**
- * Lists the files that took longest, as lines to print. A run of a single file has no such lines.
- * @param {{ testResults?: readonly { name: string, startTime: number, endTime: number }[] } | undefined} report
- * @param {string} root
- * @returns {string[]}
- */
-export const listSlowest = (report, root) => {
+/** Lists the files that took longest, as lines to print. A run of a single file has no such lines. */
+export const listSlowest = (
+  report: ReportOfFiles<'startTime' | 'endTime'> | undefined,
+  root: string
+): readonly string[] => {
   const files = (report?.testResults ?? [])
     .map(({ name, startTime, endTime }) => ({ name: relative(root, name), seconds: (endTime - startTime) / 1000 }))
     .sort((one, other) => other.seconds - one.seconds)

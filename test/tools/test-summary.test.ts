@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { listSkipped, listSlowest, summarizeTests } from '../../src/launch/test-summary.js'
+import { listSkipped, listSlowest, summarizeTests } from './test-summary.ts'
 
 const report = ({ passed = 0, failed = 0 }) => ({ numPassedTests: passed, numFailedTests: failed })
 
@@ -41,8 +41,7 @@ describe('the skipped tests', () => {
 })
 
 describe('the slowest files', () => {
-  /** @param {number} seconds */
-  const took = (seconds) => ({
+  const took = (seconds: number) => ({
     name: `/clone/test/${seconds}.test.ts`,
     startTime: 5000,
     endTime: 5000 + seconds * 1000
