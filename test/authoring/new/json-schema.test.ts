@@ -3,6 +3,6 @@ import { jsonSchemas, toJsonSchema } from '../../../src/authoring/new/json-schem
 
 describe('the JSON Schemas in docs/schemas', () => {
   it.each(Object.entries(jsonSchemas))('say of %s what Quorate reads', async (name, schema) => {
-    await expect(toJsonSchema(schema)).toMatchFileSnapshot(`../../docs/schemas/${name}.json`)
+    await expect(toJsonSchema(schema)).toMatchFileSnapshot(`../../../docs/schemas/${name}.json`)
   })
 })
