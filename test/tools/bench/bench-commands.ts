@@ -69,6 +69,7 @@ const submitting = { prepare: remove('submission.quorate'), after: remove('submi
 export const commandRows: readonly BenchRow[] = [
   ...['labs', 'read galera', 'drill list'].map((command) => plainRow(command, { ...withoutLab, runs: 21 })),
   ...['lint', 'verify --replay memcached'].map((command) => plainRow(command, { ...withoutLab, runs: 3 })),
+  // The site has twice the bytes of the site of 0.9.0, in four times as many files.
   commandRow('read --all --html', ['read', '--all', '--html', inCache('site')], {
     ...withoutLab,
     runs: 5,
@@ -105,6 +106,7 @@ export const commandRows: readonly BenchRow[] = [
 export const onWholeCourse = { isOnlyByName: true, before: solveCourse } as const
 const once = { ...onWholeCourse, runs: 1, isLong: true } as const
 
+/** These rows take 45 minutes. Unless a row runs alone, its time includes the load of the other build's idle cluster. */
 export const wholeCourseRows: readonly BenchRow[] = [
   commandRow('whole course: goto keystone, from untouched controllers', ['goto', 'keystone'], {
     ...once,

@@ -42,7 +42,10 @@ const idleUsage = async (labId: string): Promise<number> => {
   return (processorTime(labId) - before) / (performance.now() - start)
 }
 
-/** The idle use of the services is measured once for each build, and is subtracted. */
+/**
+ * The idle use of the services is measured once for each build, and is subtracted. That one short measurement makes the
+ * rows uncertain: their ratio differs by a factor of two between runs.
+ */
 const idleUsages = new Map<Build, number>()
 
 const measureCheck =

@@ -6,7 +6,7 @@ import { execa, execaNode } from 'execa'
 import { rootFolder } from '../../../src/base/root.ts'
 import { makeToolEnvironment, programFile } from '../program.ts'
 
-/** The commit of the last release. */
+/** The budgets compare with this commit, which is version 0.9.0. */
 const lastRelease = process.env['BENCH_RELEASE'] ?? '5af5b29c'
 
 export interface Build {

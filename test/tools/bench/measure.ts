@@ -38,6 +38,7 @@ export interface Measured extends Pick<BenchRow, 'what' | 'unit' | 'budget' | 's
   readonly valuesOfRelease?: readonly number[] | undefined
 }
 
+/** The ratio of a short command differs by up to 0.15 between runs, so one result near this factor proves little. */
 const releaseFactor = 1.1
 
 /** The value that a share of the sorted values does not exceed (nearest rank). */
