@@ -11,7 +11,7 @@ import { deskHome, examService } from './names.ts'
 import { planRebuild } from './rebuild.ts'
 import { briefDesk } from './seats/briefing.ts'
 import { fetchHome, putFiles, restoreFetchedFiles } from './seats/home-copy.ts'
-import type { SeatOnSite } from './seats/seat.ts'
+import type { SeatOnMachine } from './seats/seat.ts'
 import type { LowLevel } from './servers/restore-trial.ts'
 import { type ClassMember, locateFetchedDesk } from './store.ts'
 import type { ClassWork } from './work.ts'
@@ -20,7 +20,7 @@ import type { ClassWork } from './work.ts'
 const limits = { start: 600, solve: 7200 } as const
 
 /** Starts a stopped desk for as long as `use` takes. */
-export const withDesk = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
+export const withDesk = async <T>(seat: SeatOnMachine, use: () => Promise<T>): Promise<T> => {
   const wasStopped = (await seat.deskState()) !== 'running'
   if (wasStopped) await seat.start()
   try {
@@ -40,7 +40,7 @@ const noteFetch = ({ open }: ClassWork, learner: ClassMember, isCopyFinal: boole
   open.changeLearner(learner, () => describeFetch(isCopyFinal))
 
 /** Fetches a learner's work. @returns whether there was new work */
-export const fetchWork = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<boolean> => {
+export const fetchWork = async (work: ClassWork, seat: SeatOnMachine, learner: ClassMember): Promise<boolean> => {
   const hasGrown = await withDesk(seat, () => fetchHome(seat, locateFetchedDesk(work.open.home, learner)))
   await noteFetch(work, learner, (await seat.deskState()) !== 'running')
   return hasGrown
@@ -52,7 +52,7 @@ export const noteOpening = async (work: ClassWork, learner: ClassMember): Promis
 }
 
 /** Starts the desk and the controllers. A learner who has none gets them, unless `isDeskOnly`. */
-export const openSeat = async (seat: SeatOnSite, isDeskOnly = false): Promise<void> => {
+export const openSeat = async (seat: SeatOnMachine, isDeskOnly = false): Promise<void> => {
   await seat.start()
   const controllers = await seat.controllers()
   // A running testbed is left alone, because its learner may have switched a controller off on purpose.
@@ -61,7 +61,7 @@ export const openSeat = async (seat: SeatOnSite, isDeskOnly = false): Promise<vo
 }
 
 /** Stops a learner's seat, and fetches the work. The power goes off even if the desk fails. */
-export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
+export const closeSeat = async (work: ClassWork, seat: SeatOnMachine, learner: ClassMember): Promise<void> => {
   try {
     if ((await seat.deskState()) !== 'running') return
     // `down` freezes the controllers first, from which clusters recover best. It fails without a testbed, or when busy.
@@ -75,7 +75,7 @@ export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Clas
 
 const buildDesk = async (
   { open }: ClassWork,
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   { hash, lowLevel, ofExam, adjustments = [] }: Building
 ): Promise<void> => {
@@ -87,7 +87,7 @@ const buildDesk = async (
   await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, hostKey }, hostSecret }))
 }
 
-const markReady = async ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
+const markReady = async ({ open }: ClassWork, seat: SeatOnMachine, learner: ClassMember): Promise<void> => {
   // The service starts only now, because a learner who logs in earlier would work on a home that is then replaced.
   if (learner.seat.exam !== undefined) await seat.run(`systemctl enable --quiet --now ${examService}; sync`)
   const fetch = describeFetch((await seat.deskState()) !== 'running')
@@ -113,7 +113,7 @@ export interface Building {
  */
 export const buildSeat = async (
   work: ClassWork,
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   building: Building
 ): Promise<void> => {
@@ -142,7 +142,7 @@ export const buildSeat = async (
  */
 export const recoverSeat = async (
   work: ClassWork,
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   building: Building
 ): Promise<{ readonly isKept: boolean; readonly lab: string | undefined }> => {

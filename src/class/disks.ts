@@ -20,8 +20,8 @@ export const fetchDisks = async (
   const ask = async ([first, ...others]: readonly ClassMember[]): Promise<readonly MachineDisk[]> => {
     if (first === undefined) return []
     try {
-      return await serverPool.at(first.seat, async (site) => [
-        { ...(await fetchDisk(serverPool, site, open.register)), server: site.name, learners: others.length + 1 }
+      return await serverPool.at(first.seat, async (machine) => [
+        { ...(await fetchDisk(serverPool, machine, open.register)), server: machine.name, learners: others.length + 1 }
       ])
     } catch (error) {
       if (error instanceof QuorateError) return []
@@ -60,9 +60,9 @@ export const resizeSeats = async ({ open, serverPool }: ClassWork, disk: number)
   const seats = disk > open.register.disk ? open.register.learners.map(({ seat }) => seat) : []
   const machines = await Promise.all(
     [...new Map(seats.map((seat) => [getMachineKey(seat), seat])).values()].map((seat) =>
-      serverPool.at(seat, async (site) => ({
-        server: site.name,
-        missing: computeMissingDisk(await fetchCapacity(serverPool, site, { ...open.register, disk }))
+      serverPool.at(seat, async (machine) => ({
+        server: machine.name,
+        missing: computeMissingDisk(await fetchCapacity(serverPool, machine, { ...open.register, disk }))
       }))
     )
   )

@@ -8,7 +8,7 @@ import { makeCertificate } from '../testbed/host-services/servers/certificate.ts
 import { fetchCapacity } from './servers/capacity.ts'
 import { ensureMeasuringPool } from './servers/disk.ts'
 import { type Capacity, countSeatsLeft, findFittingMemory, placeLearners } from './servers/placement.ts'
-import { runOnServer, type Site } from './servers/reach.ts'
+import { runOnServer, type ServerMachine } from './servers/reach.ts'
 import type { ClassMember, Seat } from './store.ts'
 import type { ClassWork } from './work.ts'
 
@@ -29,27 +29,27 @@ export const createPassword = (): string =>
  * Chooses a machine for each of `count` learners, among the machines that answer.
  * @throws environment error `class-full`, or the error of a silent server if no machine answers
  */
-export const chooseSites = async (
+export const chooseMachines = async (
   { open: { register }, serverPool }: ClassWork,
   count: number
-): Promise<readonly Site[]> => {
+): Promise<readonly ServerMachine[]> => {
   if (count === 0) return []
-  const capacities = new Map<Site, Capacity>()
+  const capacities = new Map<ServerMachine, Capacity>()
   const failures: unknown[] = []
   const note = (error: unknown): [] => {
     if (!(error instanceof QuorateError)) throw error
     failures.push(error)
     return []
   }
-  const sites = await Promise.all(register.servers.map((server) => serverPool.sitesOf(server).catch(note)))
-  for (const site of sites.flat().filter(({ isOnline }) => isOnline))
-    await runOnServer(site.name, () => ensureMeasuringPool(serverPool, site, register))
-      .then(() => fetchCapacity(serverPool, site, register))
-      .then((capacity) => capacities.set(site, capacity), note)
+  const machines = await Promise.all(register.servers.map((server) => serverPool.machinesOf(server).catch(note)))
+  for (const machine of machines.flat().filter(({ isOnline }) => isOnline))
+    await runOnServer(machine.name, () => ensureMeasuringPool(serverPool, machine, register))
+      .then(() => fetchCapacity(serverPool, machine, register))
+      .then((capacity) => capacities.set(machine, capacity), note)
   const chosen = placeLearners(capacities, count, register)
   if (chosen !== undefined) return chosen
   if (capacities.size === 0 && failures.length > 0) throw failures[0]
-  const machines = [...capacities].map(([{ name }, capacity]) => ({
+  const described = [...capacities].map(([{ name }, capacity]) => ({
     name,
     left: countSeatsLeft(capacity, register),
     lacks:
@@ -59,10 +59,20 @@ export const chooseSites = async (
   }))
   // The memory of a class is fixed once it has learners.
   const fits = register.learners.length === 0 ? findFittingMemory([...capacities.values()], count, register) : undefined
-  throw environmentError('class-full', { count, fits, memory: register.memory, disk: register.disk, machines })
+  throw environmentError('class-full', {
+    count,
+    fits,
+    memory: register.memory,
+    disk: register.disk,
+    machines: described
+  })
 }
 
-export const createSeat = async ({ server, member, host }: Site, port: number, networks?: string): Promise<Seat> => {
+export const createSeat = async (
+  { server, member, host }: ServerMachine,
+  port: number,
+  networks?: string
+): Promise<Seat> => {
   const id = createId()
   const place = { server: server.fingerprint, member, host, port }
   return { id, networks: networks ?? id, ...place, ...(await createCredentials()), isReady: false }
@@ -76,11 +86,11 @@ export const enrolStudents = async (work: ClassWork, students: readonly Enrolled
   const { learners, abandoned, firstPort } = work.open.register
   const known = new Set(learners.map(({ student }) => toComparable(student)))
   const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
-  const sites = await chooseSites(work, newcomers.length)
+  const machines = await chooseMachines(work, newcomers.length)
   const ports = new Set([...learners.map(({ seat }) => seat), ...abandoned].map(({ port }) => port))
   const added: ClassMember[] = []
   let port = firstPort
-  for (const [index, site] of sites.entries()) {
+  for (const [index, machine] of machines.entries()) {
     const { student = '', seed = randomBytes(16).toString('hex'), ...names } = newcomers[index] ?? {}
     while (ports.has(port)) port += 1
     ports.add(port)
@@ -90,7 +100,7 @@ export const enrolStudents = async (work: ClassWork, students: readonly Enrolled
       ...names,
       seed,
       password: createPassword(),
-      seat: await createSeat(site, port)
+      seat: await createSeat(machine, port)
     })
   }
   const update = (learner: ClassMember): ClassMember => {

@@ -18,7 +18,7 @@ import { createManifest, readManifest, writeManifest } from '../progress/store/m
 import { upgradeHome } from '../testbed/workspace/upgrade-home.ts'
 import type { ClassAttempt } from './exam/attempt.ts'
 import type { Grader } from './grade.ts'
-import type { SeatOnSite } from './seats/seat.ts'
+import type { SeatOnMachine } from './seats/seat.ts'
 import type { ClassMember } from './store.ts'
 
 export interface LearnerGrading extends Pick<CheckOptions, 'locale' | 'onEvent'> {
@@ -46,7 +46,7 @@ const planCopy = async (
 }
 
 export const gradeHomework = async <T>(
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   grading: LearnerGrading,
   finish: Finish<T>
@@ -79,7 +79,7 @@ export const gradeHomework = async <T>(
 }
 
 export const gradeSavedExam = <T>(
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   { exam, attempt }: { readonly exam: string; readonly attempt: ClassAttempt },
   grading: LearnerGrading,

@@ -24,10 +24,10 @@ import { adoptAttempt, locateSavedExam } from './exam/save.ts'
 import { maxSlowness } from './limits.ts'
 import type { LockSeat } from './locks.ts'
 import { copyHome } from './seats/home-copy.ts'
-import type { SeatOnSite } from './seats/seat.ts'
+import type { SeatOnMachine } from './seats/seat.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { countCopies } from './servers/placement.ts'
-import { runOnServer, type Site } from './servers/reach.ts'
+import { runOnServer, type ServerMachine } from './servers/reach.ts'
 import { type ClassMember, locateFetchedDesk, locateFetchedHome, type Seat } from './store.ts'
 import { Turns } from './turns.ts'
 import { withTestbedLock } from './visit.ts'
@@ -56,7 +56,7 @@ export class Grader {
   readonly #onTrouble: OnTrouble
   readonly #lockSeat: LockSeat
   readonly #fixedTurn: number | undefined
-  readonly #placeCounts = new Map<Site, Promise<number>>()
+  readonly #placeCounts = new Map<ServerMachine, Promise<number>>()
   readonly #turns = new Turns()
 
   /** @param fixedTurn is the number of the place, for a single copy */
@@ -79,7 +79,7 @@ export class Grader {
    * @param choose gets the learner's files, and returns the workspace, or undefined if no controllers are needed
    */
   homework<T>(
-    seat: SeatOnSite,
+    seat: SeatOnMachine,
     learner: ClassMember,
     choose: (home: Home) => Promise<string | undefined>,
     examine: Examine<T>
@@ -114,7 +114,7 @@ export class Grader {
 
   /** Grades an exam as it was saved. @throws environment errors `class-exam-…` if the exam was not saved */
   async exam<T>(
-    seat: SeatOnSite,
+    seat: SeatOnMachine,
     learner: ClassMember,
     exam: string,
     found: ClassAttempt,
@@ -146,11 +146,11 @@ export class Grader {
     })
   }
 
-  async #countPlaces(site: Site): Promise<number> {
+  async #countPlaces(machine: ServerMachine): Promise<number> {
     const { open, serverPool } = this.#work
-    const count = countCopies(await fetchCapacity(serverPool, site, open.register), open.register)
+    const count = countCopies(await fetchCapacity(serverPool, machine, open.register), open.register)
     // A cluster makes no bridges while a member is away, and only the first places have their bridges in advance.
-    const isComplete = (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline)
+    const isComplete = (await serverPool.machinesOf(machine.server)).every(({ isOnline }) => isOnline)
     return isComplete ? count : Math.min(count, shellTurn)
   }
 
@@ -162,15 +162,15 @@ export class Grader {
   ): Promise<T> {
     const work = this.#work
     const { open, serverPool } = work
-    return serverPool.at(where, async (site) => {
+    return serverPool.at(where, async (machine) => {
       // The learners of a machine arrive together, and share one answer.
       const counting =
-        this.#placeCounts.get(site) ?? this.#countPlaces(site).finally(() => this.#placeCounts.delete(site))
-      this.#placeCounts.set(site, counting)
+        this.#placeCounts.get(machine) ?? this.#countPlaces(machine).finally(() => this.#placeCounts.delete(machine))
+      this.#placeCounts.set(machine, counting)
       const places = await counting
       return this.#turns.take(getMachineKey(where), places, async (turn) => {
         if (work.job.signal.aborted) throw new Interrupted()
-        const place = new GradingPlace(work, site, this.#fixedTurn ?? (turn < shellTurn ? turn : turn + 1))
+        const place = new GradingPlace(work, machine, this.#fixedTurn ?? (turn < shellTurn ? turn : turn + 1))
         const warn = (isLeft: boolean) => (error: unknown) =>
           this.#onTrouble(learner, toQuorateError(error, open.home.folder), isLeft)
         // A leftover copy would have the same addresses as the next copy.
@@ -188,7 +188,7 @@ export class Grader {
           await copyFile(locateFetchedHome(open.home, learner).key, place.home.key)
           return await examine(place.home, (use) => place.boot({ ...copied, seed: learner.seed }, use))
         } finally {
-          await runOnServer(site.name, () => place.remove()).catch(warn(true))
+          await runOnServer(machine.name, () => place.remove()).catch(warn(true))
           // After a failed copy, the removal may have to stop the desk.
           await lock.release()
         }

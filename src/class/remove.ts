@@ -24,7 +24,7 @@ import {
 } from './names.ts'
 import { listRoster } from './results.ts'
 import { dropBridges } from './seats/parts.ts'
-import type { SeatOnSite } from './seats/seat.ts'
+import type { SeatOnMachine } from './seats/seat.ts'
 import { dropItem, fetchInstances, volumesPath } from './servers/containers.ts'
 import { maxCopies } from './servers/placement.ts'
 import { runOnServer } from './servers/reach.ts'
@@ -90,10 +90,10 @@ const sharesBridges = (open: OpenClass, seat: Seat): boolean =>
 export const listUngradedExams = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> =>
   (await listClassAttempts(home, learner)).flatMap(({ exam, gradedAt, isLost }) => (gradedAt || isLost ? [] : exam))
 
-export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
+export const removeLearner = async (work: ClassWork, seat: SeatOnMachine, learner: ClassMember): Promise<void> => {
   const { open } = work
   // Saved exams on a machine that the learner has left are removed with the class.
-  await removeSavedExams(work, seat.site, learner, await listBegunExams(open.home, learner))
+  await removeSavedExams(work, seat.machine, learner, await listBegunExams(open.home, learner))
   await seat.remove(sharesBridges(open, learner.seat))
   await open.change(({ learners, left = [], abandoned }) => ({
     // `removeAbandonedSeats` removes these seats later, because their machine may not answer.
@@ -106,14 +106,14 @@ export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: 
 /** Frees the disk space that a learner's exam takes. Its attempt and its submissions stay. */
 export const removeExam = async (
   work: ClassWork,
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   exam: string,
   attempt: ClassAttempt
 ): Promise<void> => {
   // The mark comes first, so that nothing grades a partly removed exam.
   await changeClassAttempt(work.open.home, learner, exam, { isRemoved: true })
-  await work.serverPool.at(attempt.seat ?? learner.seat, (site) => removeSavedExams(work, site, learner, [exam]))
+  await work.serverPool.at(attempt.seat ?? learner.seat, (machine) => removeSavedExams(work, machine, learner, [exam]))
   await removeExamSeat(work, learner, exam)
   // Earlier releases kept the end of each sitting as a snapshot of the learner's own controllers.
   for (let sitting = countSittings(attempt); sitting > 0; sitting -= 1)
@@ -139,15 +139,15 @@ export const removeAbandonedSeats = async (work: ClassWork): Promise<readonly Qu
 /** Removes a class without seats from a server, the instructor's trust last. Template and pool stay for reuse. */
 export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWork, server: Server): Promise<void> => {
   const name = nameClassProject(open.register.id)
-  const sites = await serverPool.sitesOf(server)
-  for (const site of sites) {
-    await runOnServer(site.name, async () => {
-      const [shared, own] = [serverPool.client(site), serverPool.client(site, name)]
+  const machines = await serverPool.machinesOf(server)
+  for (const machine of machines) {
+    await runOnServer(machine.name, async () => {
+      const [shared, own] = [serverPool.client(machine), serverPool.client(machine, name)]
       if ((await shared.find(`/1.0/projects/${name}`)) !== undefined) {
         for (const instance of await fetchInstances(own)) await removeInstance(own, instance.name, signal)
         for (const volume of [programVolume, examVolume]) await dropItem(own, `${volumesPath}/${volume}`, signal)
       }
-      if (site !== sites.at(-1)) return
+      if (machine !== machines.at(-1)) return
       await dropItem(shared, `/1.0/projects/${name}`, signal)
       for (let turn = 0; turn <= maxCopies; turn += 1)
         await dropBridges(shared, nameGradingNetworks(open.register.id, turn), signal)

@@ -15,11 +15,11 @@ import { maxSlowness } from './limits.ts'
 import { deskHome } from './names.ts'
 import { tellTerminals } from './seats/briefing.ts'
 import { copyHome, fetchHome } from './seats/home-copy.ts'
-import type { SeatOnSite } from './seats/seat.ts'
+import type { SeatOnMachine } from './seats/seat.ts'
 import { type ClassMember, locateFetchedDesk } from './store.ts'
 
 export interface Visit {
-  readonly seat: SeatOnSite
+  readonly seat: SeatOnMachine
   readonly learner: ClassMember
   /** The context belongs to the instructor. */
   readonly context: TestbedContext
@@ -69,7 +69,7 @@ export const visitLearner = async <T>(visiting: Visit, use: (context: TestbedCon
 }
 
 /** Holds the lock of a learner's testbed against the desk's commands. @throws environment error `class-lab-busy` */
-export const withTestbedLock = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
+export const withTestbedLock = async <T>(seat: SeatOnMachine, use: () => Promise<T>): Promise<T> => {
   const session = await seat.startSession(['quorate', 'class', 'hold'])
   const held = Promise.withResolvers<boolean>()
   session.onData((stream) => stream === 'stdout' && held.resolve(true))

@@ -3,7 +3,7 @@
 import { Interrupted, type QuorateError, toQuorateError } from '../base/errors.ts'
 import type { Job } from '../base/job.ts'
 import type { LockSeat } from './locks.ts'
-import { SeatOnSite } from './seats/seat.ts'
+import { SeatOnMachine } from './seats/seat.ts'
 import type { ServerPool } from './servers/server-pool.ts'
 import type { ClassMember, OpenClass, Seat } from './store.ts'
 
@@ -20,11 +20,11 @@ export interface ClassWork {
 export const atSeat = async <T>(
   { open, serverPool, job, lockSeat }: ClassWork,
   seat: Seat,
-  work: (seat: SeatOnSite) => Promise<T>
+  work: (seat: SeatOnMachine) => Promise<T>
 ): Promise<T> => {
   const lock = await lockSeat?.(seat)
   return serverPool
-    .at(seat, (site) => work(new SeatOnSite(serverPool, site, open.register, seat, job.signal)))
+    .at(seat, (machine) => work(new SeatOnMachine(serverPool, machine, open.register, seat, job.signal)))
     .finally(lock?.release)
 }
 
@@ -44,7 +44,7 @@ export const getMachineKey = ({ server, member }: Pick<Seat, 'server' | 'member'
 export const forLearners = async <T>(
   work: ClassWork,
   learners: readonly ClassMember[],
-  task: (seat: SeatOnSite, learner: ClassMember) => Promise<T>,
+  task: (seat: SeatOnMachine, learner: ClassMember) => Promise<T>,
   onDone: (done: Done<T>) => void = () => undefined
 ): Promise<readonly Done<T>[]> => {
   const results = new Map<ClassMember, Done<T>>()

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { closeSeat, fetchWork, recoverSeat } from '../../src/class/acts.ts'
 import { deskHome } from '../../src/class/names.ts'
 import { listUngradedWork, noteGrade } from '../../src/class/remove.ts'
-import type { SeatOnSite } from '../../src/class/seats/seat.ts'
+import type { SeatOnMachine } from '../../src/class/seats/seat.ts'
 import { type ClassMember, type ClassRegister, locateFetchedHome, OpenClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
 import { appendJournal, parseJournal, readJournal } from '../../src/progress/journal/journal.ts'
@@ -48,7 +48,7 @@ sync() { :; }`
     removeDesk: async () => rmSync(desk.folder, { recursive: true }),
     removeControllers: async () => undefined,
     stop: async () => void calls.push('stop')
-  } as unknown as SeatOnSite
+  } as unknown as SeatOnMachine
   const register: ClassRegister = JSON.parse(readFileSync('test/fixtures/released/class-1/class.json', 'utf8'))
   const learner = {
     ...register.learners[0],

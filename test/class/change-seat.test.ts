@@ -40,7 +40,7 @@ it.each([
       await appendJournal(copy, { event: 'exam-begun', exam: 'final' }, { event: 'exam-ended', exam: 'final' })
     return true
   })
-  const serverPool = { at: (_: unknown, use: (site: object) => unknown) => use({}), client: vi.fn() }
+  const serverPool = { at: (_: unknown, use: (machine: object) => unknown) => use({}), client: vi.fn() }
   const work = { open, serverPool, job: {} } as unknown as ClassWork
   await expect(moveToOwnSeat(work, learner, 'final', {})).rejects.toThrow('class-exam-unsaved')
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { GradingPlace } from '../../src/class/copies/place.ts'
 import { Notices } from '../../src/class/exam/notices.ts'
-import { SeatOnSite } from '../../src/class/seats/seat.ts'
+import { SeatOnMachine } from '../../src/class/seats/seat.ts'
 import { ServerPool } from '../../src/class/servers/server-pool.ts'
 import { OpenClass, requireClass } from '../../src/class/store.ts'
 import { shellTurn } from '../../src/class/work.ts'
@@ -41,15 +41,15 @@ const beginGrade = async (names: string[], doneAtOnce = 0) => {
   await new OpenClass(home, register).change({ learners, exam: undefined })
   const resources = { cpu: { total: 12 }, memory: { total: 2 ** 37, used: 0 } }
   const client = { get: async (path: string) => (path === '/1.0/resources' ? resources : []) }
-  const site = { name: 'server', server: register.servers[0], member: first.seat.member, isOnline: true }
+  const machine = { name: 'server', server: register.servers[0], member: first.seat.member, isOnline: true }
   const copied = Promise.withResolvers<[]>()
   vi.restoreAllMocks()
-  vi.spyOn(ServerPool.prototype, 'sitesOf').mockResolvedValue([site] as never)
+  vi.spyOn(ServerPool.prototype, 'machinesOf').mockResolvedValue([machine] as never)
   vi.spyOn(ServerPool.prototype, 'client').mockReturnValue(client as never)
-  vi.spyOn(SeatOnSite.prototype, 'deskState').mockResolvedValue('running')
-  vi.spyOn(SeatOnSite.prototype, 'run').mockResolvedValue('')
-  vi.spyOn(SeatOnSite.prototype, 'remove').mockResolvedValue()
-  const copying = vi.spyOn(SeatOnSite.prototype, 'controllers').mockReturnValue(copied.promise)
+  vi.spyOn(SeatOnMachine.prototype, 'deskState').mockResolvedValue('running')
+  vi.spyOn(SeatOnMachine.prototype, 'run').mockResolvedValue('')
+  vi.spyOn(SeatOnMachine.prototype, 'remove').mockResolvedValue()
+  const copying = vi.spyOn(SeatOnMachine.prototype, 'controllers').mockReturnValue(copied.promise)
   for (let count = 0; count < doneAtOnce; count += 1) copying.mockResolvedValueOnce([])
   const removePlace = vi.spyOn(GradingPlace.prototype, 'remove').mockResolvedValue()
   const context = {
@@ -131,7 +131,7 @@ it('a command waits for a seat that is being copied', async () => {
   const { context, finish, untilWaiting } = await beginGrade(['s1'])
   const changing = password(context, ['s1'])
   await Promise.race([changing, untilWaiting(en.class.waitingForSeat)])
-  expect(SeatOnSite.prototype.run).not.toHaveBeenCalled()
+  expect(SeatOnMachine.prototype.run).not.toHaveBeenCalled()
   await finish()
   expect(await changing).toBe(0)
 })

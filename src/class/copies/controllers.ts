@@ -21,7 +21,7 @@ import { readHealth } from '../../testbed/inspect/health.ts'
 import { withReaders } from '../../testbed/snapshots/readiness.ts'
 import { maxSlowness } from '../limits.ts'
 import { deskHome } from '../names.ts'
-import type { SeatOnSite } from '../seats/seat.ts'
+import type { SeatOnMachine } from '../seats/seat.ts'
 
 /** An original has three controllers that can be copied: instances, or snapshots as `instance/snapshot`. */
 export interface Original {
@@ -31,7 +31,7 @@ export interface Original {
 
 /** Builds a manifest for the controllers that a seat has on the engine, if any. `fetched` has the desk's claims. */
 export const findManifest = async (
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   fetched: Home,
   release: Release
 ): Promise<TestbedManifest | undefined> => {
@@ -49,7 +49,7 @@ export const findManifest = async (
   return nodeNames.every(has) ? manifest : undefined
 }
 
-export const locateOriginal = (seat: SeatOnSite, manifest: TestbedManifest, snapshot?: string): Original => ({
+export const locateOriginal = (seat: SeatOnMachine, manifest: TestbedManifest, snapshot?: string): Original => ({
   project: seat.target.project,
   nameOf: (node) => [nameInstance(getTestbedIdentity(manifest), node), ...(snapshot ? [snapshot] : [])].join('/')
 })
@@ -58,7 +58,7 @@ export const locateOriginal = (seat: SeatOnSite, manifest: TestbedManifest, snap
 export type Running = { readonly [Node in NodeName]?: SavedMachines[Node] | undefined }
 
 /** Asks the controllers what runs on them. If all controllers are off, the desk knows what ran before. */
-export const readRunning = async (seat: SeatOnSite, home: Home, manifest: TestbedManifest): Promise<Running> => {
+export const readRunning = async (seat: SeatOnMachine, home: Home, manifest: TestbedManifest): Promise<Running> => {
   if (!(await seat.controllers()).some(({ isOn }) => isOn)) {
     const noted = seat.run(`cat ${deskHome.stopped}`, { seconds: 20, bytes: 100_000 })
     return noted.then((text) => machinesSchema.parse(JSON.parse(text))).catch(() => ({}))

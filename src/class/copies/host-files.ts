@@ -8,7 +8,7 @@ import { guardStateWrite, removeFile } from '../../progress/store/files.ts'
 import type { Home } from '../../progress/store/home.ts'
 import { getServicePaths } from '../../testbed/host-services/paths.ts'
 import { deskHome } from '../names.ts'
-import type { SeatOnSite } from '../seats/seat.ts'
+import type { SeatOnMachine } from '../seats/seat.ts'
 
 /** A learner has made this archive, so the instructor's machine only stores it. */
 const archiveIn = (home: Home): string => join(home.folder, 'lab-host.tar')
@@ -39,7 +39,11 @@ tar --create --hard-dereference --ignore-failed-read --transform 's,^${source},$
 }
 
 /** @param snapshot is the key of the snapshot whose backups are taken, in place of the present backups */
-export const fetchHostFiles = async (desk: Pick<SeatOnSite, 'run'>, home: Home, snapshot?: string): Promise<void> => {
+export const fetchHostFiles = async (
+  desk: Pick<SeatOnMachine, 'run'>,
+  home: Home,
+  snapshot?: string
+): Promise<void> => {
   const aside = `${archiveIn(home)}.new`
   await guardStateWrite(aside, async () => {
     const file = openSync(aside, 'w', 0o600)
@@ -71,6 +75,6 @@ find . -type f \\( ${names
   .join(' -o ')} \\) -exec cp --parents --preserve=timestamps -t ${deskHome.hostServices} {} +
 cd /; rm -rf $aside`
 
-export const putHostFiles = async (host: Pick<SeatOnSite, 'run'>, home: Home): Promise<void> => {
+export const putHostFiles = async (host: Pick<SeatOnMachine, 'run'>, home: Home): Promise<void> => {
   if (hasHostFiles(home)) await host.run(unpack, { stdin: createReadStream(archiveIn(home)), seconds: 300 })
 }

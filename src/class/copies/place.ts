@@ -53,7 +53,7 @@ import {
   type Template
 } from '../servers/containers.ts'
 import { judgeKernel, limitsScript } from '../servers/kernel.ts'
-import type { Site } from '../servers/reach.ts'
+import type { ServerMachine } from '../servers/reach.ts'
 import { type LowLevel, makeRestrictions } from '../servers/restore-trial.ts'
 import { makeRemoteTarget } from '../servers/server-pool.ts'
 import { getShellLock } from '../store.ts'
@@ -93,7 +93,7 @@ export class GradingPlace {
   /** This home has the learner's files for as long as the place exists. */
   readonly home: Home
   readonly #work: ClassWork
-  readonly #site: Site
+  readonly #machine: ServerMachine
   readonly #turn: number
   readonly #names: { readonly project: string; readonly host: string; readonly networks: string }
   readonly #server: LxdClient
@@ -101,21 +101,21 @@ export class GradingPlace {
   readonly #own: LxdClient
 
   /** @param turn distinguishes the places on one machine */
-  constructor(work: ClassWork, site: Site, turn: number) {
+  constructor(work: ClassWork, machine: ServerMachine, turn: number) {
     const { open, serverPool } = work
-    const id = deriveId(open.register.id, site.server.fingerprint, site.member, turn)
+    const id = deriveId(open.register.id, machine.server.fingerprint, machine.member, turn)
     this.home = { ...locateHome({ QUORATE_HOME: join(placesFolder(work), id) }), cache: open.home.cache }
     this.#work = work
-    this.#site = site
+    this.#machine = machine
     this.#turn = turn
     this.#names = {
       project: `quorate-copy-${id}`,
       host: `grader-${id}`,
       networks: nameGradingNetworks(open.register.id, turn)
     }
-    this.#server = serverPool.client(site)
-    this.#class = serverPool.client(site, nameClassProject(open.register.id))
-    this.#own = serverPool.client(site, this.#names.project)
+    this.#server = serverPool.client(machine)
+    this.#class = serverPool.client(machine, nameClassProject(open.register.id))
+    this.#own = serverPool.client(machine, this.#names.project)
   }
 
   get #noteFile(): string {
@@ -124,7 +124,7 @@ export class GradingPlace {
 
   /** Writes the note from which `remove` cleans up. Callers must call this method before any other. */
   async note(startedSeat?: string): Promise<void> {
-    const { server, member } = this.#site
+    const { server, member } = this.#machine
     await writeJson(this.#noteFile, { server: server.fingerprint, member, turn: this.#turn, startedSeat })
   }
 
@@ -133,13 +133,13 @@ export class GradingPlace {
 
   /** Finds the template that a seat was made from, or else a template on the same machine. */
   async #findTemplate(seat: string): Promise<Required<Template>> {
-    const site = this.#site
-    for (const project of [nameSeatParts(seat).project, nameTemplateProject(site.member)]) {
+    const machine = this.#machine
+    for (const project of [nameSeatParts(seat).project, nameTemplateProject(machine.member)]) {
       if ((await this.#server.find(`/1.0/projects/${project}`)) === undefined) continue
-      const found = (await fetchInstances(this.#work.serverPool.client(site, project))).find(({ name }) =>
+      const found = (await fetchInstances(this.#work.serverPool.client(machine, project))).find(({ name }) =>
         isTemplateName(name)
       )
-      if (found !== undefined) return { site, project, hash: found.name.slice(nameTemplate('').instance.length) }
+      if (found !== undefined) return { machine, project, hash: found.name.slice(nameTemplate('').instance.length) }
     }
     throw environmentError('class-seat-unfinished', {})
   }
@@ -149,7 +149,7 @@ export class GradingPlace {
     const { open, job } = this.#work
     const { project, host, networks } = this.#names
     const template = await this.#findTemplate(seat)
-    await bridgeTurns.take(networks, 1, () => ensureBridges(this.#site, open.register.id, networks))
+    await bridgeTurns.take(networks, 1, () => ensureBridges(this.#machine, open.register.id, networks))
     await ensureProject(this.#server, project, {}, job.signal)
     await copyArchive(this.#own, template.project, template.hash, job.signal)
     const { management, cluster } = nameNetworks({ id: networks })
@@ -157,7 +157,7 @@ export class GradingPlace {
     const config = { ...makeLabHostConfig('grader'), 'limits.memory': '1GiB', 'limits.processes': '200' }
     const hostDevices = {
       program: makeProgramDevice(),
-      engine: await makeEngineDevice(this.#site),
+      engine: await makeEngineDevice(this.#machine),
       eth0: card('eth0', management)
     }
     await ensureContainer(this.#class, template, { name: host, config, devices: hostDevices }, job.signal)
@@ -174,7 +174,7 @@ export class GradingPlace {
       await waitForAll(nodeNames.map(copy))
       // The project is restricted only now, because engines differ in what a copy may bring into a restricted project.
       const limits = {
-        ...makeRestrictions('block', this.#site.member),
+        ...makeRestrictions('block', this.#machine.member),
         'restricted.networks.access': `${management},${cluster}`
       }
       await ensureProject(this.#server, project, limits, job.signal)
@@ -183,10 +183,10 @@ export class GradingPlace {
 
   /** A copy needs as many kernel resources as a seat. @throws environment error `class-kernel-limits` */
   async checkKernel(): Promise<void> {
-    const machine = getMachineKey({ server: this.#site.server.fingerprint, member: this.#site.member })
-    const seats = this.#work.open.register.learners.filter(({ seat }) => getMachineKey(seat) === machine)
+    const key = getMachineKey({ server: this.#machine.server.fingerprint, member: this.#machine.member })
+    const seats = this.#work.open.register.learners.filter(({ seat }) => getMachineKey(seat) === key)
     const copies = this.#turn > shellTurn ? this.#turn : this.#turn + 1
-    judgeKernel(this.#site.name, await this.#run(limitsScript), seats.length + copies)
+    judgeKernel(this.#machine.name, await this.#run(limitsScript), seats.length + copies)
   }
 
   /** Starts time source, virtual BMC, pager and backup store, with the learner's values and files. */
@@ -194,9 +194,9 @@ export class GradingPlace {
     const { project, host, networks } = this.#names
     const credentials = await createCredentials()
     await trustGate(this.#server, host, credentials.certificate, project)
-    const remote = { address: inside.engine, pinned: this.#site.server.pinned, ...credentials }
+    const remote = { address: inside.engine, pinned: this.#machine.server.pinned, ...credentials }
     // The project has no template, so this gate can make no controller.
-    const settings: GateSettings = { remote, project, member: this.#site.member, template: '0', networks }
+    const settings: GateSettings = { remote, project, member: this.#machine.member, template: '0', networks }
     await this.#run(gateScript, { stdin: JSON.stringify(settings) })
     const run = this.#run
     await putHostFiles({ run }, this.home)
@@ -220,7 +220,7 @@ export class GradingPlace {
       ensureProject(
         this.#server,
         this.#names.project,
-        makeRestrictions(lowLevel, this.#site.member),
+        makeRestrictions(lowLevel, this.#machine.member),
         this.#work.job.signal
       )
     await putFiles({ run }, [[deskHome.pending, Buffer.from(JSON.stringify(booting))]])
@@ -246,7 +246,7 @@ export class GradingPlace {
     use: UseCopy<T>
   ): Promise<T> {
     await this.#serve(manifest, seed)
-    const controllers = await new ClassEngine(makeRemoteTarget(this.#site, this.#names.project)).controllers(
+    const controllers = await new ClassEngine(makeRemoteTarget(this.#machine, this.#names.project)).controllers(
       getTestbedIdentity(manifest)
     )
     try {
@@ -305,7 +305,7 @@ export const removeLeftCopies = async (work: ClassWork): Promise<void> => {
       const note = await readJson(join(placesFolder(work), name, 'place.json'), noteSchema)
       const lockOf = note?.turn === shellTurn ? getShellLock : getGradingLock
       if (await findHolder(lockOf(work.open.home))) continue
-      if (note) await work.serverPool.at(note, (site) => new GradingPlace(work, site, note.turn).remove())
+      if (note) await work.serverPool.at(note, (machine) => new GradingPlace(work, machine, note.turn).remove())
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error
     }

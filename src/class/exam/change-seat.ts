@@ -8,7 +8,7 @@ import { type Building, buildSeat, closeSeat, fetchWork, noteOpening, openSeat }
 import { createCredentials, createId } from '../enrol.ts'
 import { briefDesk, tellTerminals } from '../seats/briefing.ts'
 import { copyHome } from '../seats/home-copy.ts'
-import type { SeatOnSite } from '../seats/seat.ts'
+import type { SeatOnMachine } from '../seats/seat.ts'
 import { type ClassMember, findSeat, listSeats, locateFetchedDesk, requireNamedLearners, type Seat } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { type ClassAttempt, locateExamHome, readClassAttempt } from './attempt.ts'
@@ -40,7 +40,7 @@ export const parkSeat = ({ open }: ClassWork, learner: ClassMember): Promise<voi
   open.changeLearner(learner, (now) => ({ seat: park(now.seat, now) }))
 
 /** Starts a desk that the learner comes back to. */
-const wakeDesk = async (seat: SeatOnSite, learner: ClassMember): Promise<void> => {
+const wakeDesk = async (seat: SeatOnMachine, learner: ClassMember): Promise<void> => {
   await seat.start()
   const { parked } = learner.seat
   if (parked !== undefined && parked.password !== learner.password) await seat.setPassword(learner.password)
@@ -107,7 +107,7 @@ export const removeExamSeat = async (work: ClassWork, learner: ClassMember, exam
 /** Asks the desk whether a sitting has begun, because the instructor's machine may have slept through all of it. */
 const closeExamSeat = async (
   work: ClassWork,
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   exam: string,
   attempt: ClassAttempt | undefined

@@ -1,7 +1,7 @@
 // A learner who is logged in gets a notice, and some minutes, before an exam switches the own desk off.
 
 import { isLoggedIn, sendMessage } from '../seats/briefing.ts'
-import type { SeatOnSite } from '../seats/seat.ts'
+import type { SeatOnMachine } from '../seats/seat.ts'
 import type { ClassMember } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 
@@ -17,7 +17,7 @@ interface Notice {
 }
 
 /** A desk that does not answer has nobody who could read a notice. */
-const hasLearner = async (seat: SeatOnSite): Promise<boolean> =>
+const hasLearner = async (seat: SeatOnMachine): Promise<boolean> =>
   (await seat.deskState()) === 'running' && isLoggedIn(seat).catch(() => false)
 
 export class Notices {
@@ -32,7 +32,7 @@ export class Notices {
   }
 
   /** Call this method right before the desk is switched off. @returns the time to wait for, if the learner is there */
-  async give(seat: SeatOnSite, learner: ClassMember): Promise<number | undefined> {
+  async give(seat: SeatOnMachine, learner: ClassMember): Promise<number | undefined> {
     const [given, now] = [this.#notices.get(learner.id), Date.now()]
     if ((given !== undefined && now >= given.endsAt) || !(await hasLearner(seat))) {
       this.#notices.delete(learner.id)
@@ -62,7 +62,7 @@ export class Notices {
   }
 
   /** A desk that its learner has wrecked must not keep the learner from the exam. */
-  async #tell(seat: SeatOnSite, learner: ClassMember, minutes: number): Promise<void> {
+  async #tell(seat: SeatOnMachine, learner: ClassMember, minutes: number): Promise<void> {
     await sendMessage(this.#work.open, seat, learner, this.#textOf(minutes)).catch(() => undefined)
   }
 }

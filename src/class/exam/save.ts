@@ -15,8 +15,8 @@ import { copyController, findManifest, locateOriginal, type Original, readRunnin
 import { fetchHostFiles, removeHostFiles } from '../copies/host-files.ts'
 import { deskHome, nameClassProject, nameSavedController } from '../names.ts'
 import { copyHome, fetchHome } from '../seats/home-copy.ts'
-import type { SeatOnSite } from '../seats/seat.ts'
-import type { Site } from '../servers/reach.ts'
+import type { SeatOnMachine } from '../seats/seat.ts'
+import type { ServerMachine } from '../servers/reach.ts'
 import { type ClassMember, locateFetchedDesk } from '../store.ts'
 import type { ClassWork } from '../work.ts'
 import { type ClassAttempt, listClassAttempts, locateExamHome, writeClassAttempt } from './attempt.ts'
@@ -25,7 +25,7 @@ import { countSittings, dateSittingEnd } from './clock.ts'
 /** This object has one learner's exam, and the seat on which the exam was taken. */
 export interface Sitting {
   readonly work: ClassWork
-  readonly seat: SeatOnSite
+  readonly seat: SeatOnMachine
   readonly learner: ClassMember
   readonly exam: string
 }
@@ -39,7 +39,7 @@ const none = { type: 'none' }
 
 const copyToClass = ({ work, seat, learner, exam }: Sitting, original: Original): Promise<void> => {
   const { project, nameOf } = locateSavedExam(work, learner, exam)
-  const [client, devices] = [work.serverPool.client(seat.site, project), { eth0: none, eth1: none, archive: none }]
+  const [client, devices] = [work.serverPool.client(seat.machine, project), { eth0: none, eth1: none, archive: none }]
   return waitForAll(
     nodeNames.map((node) => copyController(client, original, node, { name: nameOf(node), devices }, work.job.signal))
   )
@@ -67,7 +67,7 @@ const succeeds = async (ask: () => Promise<unknown>, tries = 2): Promise<boolean
 const deskTime = 90
 
 /** Waits until the desk has switched the controllers off. A broken desk does not hold up the save. */
-export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt, endsAt: number): Promise<unknown> => {
+export const waitForDesk = (seat: SeatOnMachine, attempt: ClassAttempt, endsAt: number): Promise<unknown> => {
   const seconds = Math.max(5, deskTime - Math.max(0, Math.round((Date.now() - endsAt) / 1000)))
   const hasEnded = `[ "$(grep -c '"event":"exam-ended"' ${deskHome.journal})" -ge ${countSittings(attempt)} ]`
   return succeeds(() => seat.run(`until ${hasEnded}; do sleep 0.3; done`, { seconds }), 1)
@@ -85,7 +85,7 @@ export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsA
   // The desk stops, too, because its program could start a controller again.
   if (!wasOff) await seat.stop()
   const now = Date.now()
-  const desk: Pick<SeatOnSite, 'run'> = { run: (script, options) => seat.run(script, { ...options, seconds: 30 }) }
+  const desk: Pick<SeatOnMachine, 'run'> = { run: (script, options) => seat.run(script, { ...options, seconds: 30 }) }
   await copyHome(fetched, kept)
   // The files may be from an earlier sitting.
   await removeHostFiles(kept)
@@ -146,7 +146,7 @@ export const adoptAttempt = async (sitting: Sitting, attempt: ClassAttempt): Pro
 }
 
 /** Adopts all exams of a learner that still exist. */
-export const adoptAttempts = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
+export const adoptAttempts = async (work: ClassWork, seat: SeatOnMachine, learner: ClassMember): Promise<void> => {
   for (const { exam, ...attempt } of await listClassAttempts(work.open.home, learner)) {
     await adoptAttempt({ work, seat, learner, exam }, attempt).catch((error: unknown) => {
       if (!(error instanceof QuorateError && error.code === 'class-exam-lost')) throw error
@@ -157,13 +157,13 @@ export const adoptAttempts = async (work: ClassWork, seat: SeatOnSite, learner: 
 /** Removes saved exams of a learner from one machine. */
 export const removeSavedExams = async (
   work: ClassWork,
-  site: Site,
+  machine: ServerMachine,
   learner: ClassMember,
   exams: readonly string[]
 ): Promise<void> => {
   const project = nameClassProject(work.open.register.id)
-  if ((await work.serverPool.client(site).find(`/1.0/projects/${project}`)) === undefined) return
-  const client = work.serverPool.client(site, project)
+  if ((await work.serverPool.client(machine).find(`/1.0/projects/${project}`)) === undefined) return
+  const client = work.serverPool.client(machine, project)
   for (const exam of exams)
     for (const node of nodeNames)
       await removeInstance(client, nameSavedController(learner.id, exam, node), work.job.signal)

@@ -12,10 +12,10 @@ import { computeOfferEnd, countSittings, findOffer } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
 import { type ClassMember, locateFetchedDesk, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
-import type { SeatOnSite } from './seat.ts'
+import type { SeatOnMachine } from './seat.ts'
 import { buildSessionScript } from './session-script.ts'
 
-type Desk = Pick<SeatOnSite, 'run'>
+type Desk = Pick<SeatOnMachine, 'run'>
 
 /** Shows a text in each of the learner's terminals. */
 export const tellTerminals = (desk: Desk, text: string): Promise<unknown> =>
@@ -33,7 +33,7 @@ const putMessages = async (desk: Desk, copy: Home): Promise<void> => {
 /** @returns whether the desk has the message. A stopped desk gets the message when it is opened. */
 export const sendMessage = async (
   open: OpenClass,
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   text: string,
   shown = text

@@ -24,9 +24,9 @@ import {
   writeProgressFiles
 } from '../../progress/store/progress-files.ts'
 import { deskHome } from '../names.ts'
-import type { SeatOnSite } from './seat.ts'
+import type { SeatOnMachine } from './seat.ts'
 
-type Desk = Pick<SeatOnSite, 'run'>
+type Desk = Pick<SeatOnMachine, 'run'>
 
 const [journal, manifest] = [getHomeFileName('journal'), getHomeFileName('manifest')]
 

@@ -8,7 +8,7 @@ import { retryWhileRefused } from '../../engines/lxd/errors.ts'
 import { getTemplateKeys, keys, nameNetworks } from '../../engines/lxd/names.ts'
 import { inside, nameClassFilter, programVolume } from '../names.ts'
 import { dropItem, ensureOnAll, makeVolumeDevice } from '../servers/containers.ts'
-import { resolveNumericAddress, type Site } from '../servers/reach.ts'
+import { resolveNumericAddress, type ServerMachine } from '../servers/reach.ts'
 
 /** All testbeds of a class have the same addresses. Their bridges are isolated, and the server has no address there. */
 const topology = buildTopology(deskPrefix)
@@ -16,7 +16,7 @@ const topology = buildTopology(deskPrefix)
 export const makeProgramDevice = (volume: string = programVolume) => makeVolumeDevice(volume, inside.programs, 'read')
 
 /** @param id names the two bridges */
-export const ensureBridges = async (site: Site, classId: string, id: string): Promise<void> => {
+export const ensureBridges = async (machine: ServerMachine, classId: string, id: string): Promise<void> => {
   const config = {
     'ipv4.address': 'none',
     'ipv6.address': 'none',
@@ -24,7 +24,7 @@ export const ensureBridges = async (site: Site, classId: string, id: string): Pr
     'security.acls': nameClassFilter(classId)
   }
   for (const name of Object.values(nameNetworks({ id })))
-    await ensureOnAll(site, '/1.0/networks', { name, type: 'bridge', config }, async () => ({}))
+    await ensureOnAll(machine, '/1.0/networks', { name, type: 'bridge', config }, async () => ({}))
 }
 
 /**
@@ -46,7 +46,7 @@ export const makeLabHostConfig = (hostname: string): Record<string, string> => (
 })
 
 /** A gate reaches the engine through this device. */
-export const makeEngineDevice = async ({ ownAddress }: Site) => ({
+export const makeEngineDevice = async ({ ownAddress }: ServerMachine) => ({
   type: 'proxy',
   bind: 'instance',
   listen: `tcp:${inside.engine}`,

@@ -26,7 +26,7 @@ import {
   switchInstance,
   volumesPath
 } from '../servers/containers.ts'
-import type { Site } from '../servers/reach.ts'
+import type { ServerMachine } from '../servers/reach.ts'
 import { type LowLevel, lowLevelKey, lowLevelSchema, makeRestrictions } from '../servers/restore-trial.ts'
 import { makeRemoteTarget, type ServerPool } from '../servers/server-pool.ts'
 import type { ClassMember, ClassRegister, Seat } from '../store.ts'
@@ -42,8 +42,8 @@ import {
 import { buildDeskScript, gateScript, untilGateListens } from './scripts.ts'
 
 /** This class works on a learner's seat on its machine. Each method can be repeated. */
-export class SeatOnSite {
-  readonly site: Site
+export class SeatOnMachine {
+  readonly machine: ServerMachine
   readonly #seat: Seat
   readonly #register: ClassRegister
   readonly #names: ReturnType<typeof nameSeatParts>
@@ -53,20 +53,26 @@ export class SeatOnSite {
   readonly #own: LxdClient
   readonly #signal: AbortSignal
 
-  constructor(serverPool: ServerPool, site: Site, register: ClassRegister, seat: Seat, signal: AbortSignal) {
-    this.site = site
+  constructor(
+    serverPool: ServerPool,
+    machine: ServerMachine,
+    register: ClassRegister,
+    seat: Seat,
+    signal: AbortSignal
+  ) {
+    this.machine = machine
     this.#seat = seat
     this.#register = register
     this.#names = nameSeatParts(seat.id)
-    this.#server = serverPool.client(site)
-    this.#class = serverPool.client(site, nameClassProject(register.id))
-    this.#own = serverPool.client(site, this.#names.project)
+    this.#server = serverPool.client(machine)
+    this.#class = serverPool.client(machine, nameClassProject(register.id))
+    this.#own = serverPool.client(machine, this.#names.project)
     this.#signal = signal
   }
 
   /** The target reaches the learner's controllers with the rights of the instructor. */
   get target(): RemoteTarget {
-    return makeRemoteTarget(this.site, this.#names.project)
+    return makeRemoteTarget(this.machine, this.#names.project)
   }
 
   /** Runs a script in the desk. */
@@ -124,11 +130,11 @@ export class SeatOnSite {
     await this.#trustGate()
     await ensureItem(this.#class, volumesPath, { name: this.#names.volume }, signal)
     for (const container of [await this.#gate(), this.#desk(volume)]) {
-      await ensureContainer(this.#class, { site: this.site, hash }, container, signal)
+      await ensureContainer(this.#class, { machine: this.machine, hash }, container, signal)
       await switchInstance(this.#class, container.name, 'Running')
     }
     const { certificate, key, member, networks } = this.#seat
-    const remote = { address: inside.engine, pinned: this.site.server.pinned, certificate, key }
+    const remote = { address: inside.engine, pinned: this.machine.server.pinned, certificate, key }
     const settings: GateSettings = { remote, project: this.#names.project, member, template, networks }
     await runInInstance(this.#class, this.#names.gate, gateScript, { signal, stdin: JSON.stringify(settings) })
     const stdin = `${learner.password}\n${learner.sshKey ?? ''}\n${learner.hostSecret ?? ''}\n`
@@ -144,7 +150,7 @@ export class SeatOnSite {
     const signal = this.#signal
     const { member, networks, exam } = this.#seat
     const bridges = Object.values(nameNetworks({ id: networks }))
-    await ensureBridges(this.site, this.#register.id, networks)
+    await ensureBridges(this.machine, this.#register.id, networks)
     await ensureProject(
       this.#server,
       this.#names.project,
@@ -195,7 +201,7 @@ export class SeatOnSite {
       devices: {
         program: makeProgramDevice(),
         socket: makeVolumeDevice(this.#names.volume, inside.gateFolder, 'write'),
-        engine: await makeEngineDevice(this.site)
+        engine: await makeEngineDevice(this.machine)
       }
     }
   }

@@ -6,7 +6,7 @@ import { nameSeatParts, seatKeys } from '../names.ts'
 import { type ClassRegister, listSeats } from '../store.ts'
 import { fetchDisk } from './disk.ts'
 import type { Capacity } from './placement.ts'
-import { runOnServer, type Site } from './reach.ts'
+import { runOnServer, type ServerMachine } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
 
 const resourcesSchema = z.object({
@@ -24,23 +24,26 @@ export const fetchResources = async (machine: Pick<LxdClient, 'get'>): Promise<z
 /** Asks a machine for its capacity. The planned seats of this class count, although the machine lacks them yet. */
 export const fetchCapacity = (
   serverPool: ServerPool,
-  site: Site,
+  machine: ServerMachine,
   register: ClassRegister
 ): Promise<Capacity & { readonly cores: number }> =>
-  runOnServer(site.name, async () => {
-    const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
-    const { cpu, memory } = await fetchResources(machine)
+  runOnServer(machine.name, async () => {
+    const [server, local] = [serverPool.client(machine), serverPool.client(machine, 'default')]
+    const { cpu, memory } = await fetchResources(local)
     const projects = projectsSchema.parse(await server.get('/1.0/projects?recursion=1'))
     const own: readonly string[] = register.learners
       .flatMap(listSeats)
       .filter(
-        (seat) => seat.exam === undefined && seat.server === site.server.fingerprint && seat.member === site.member
+        (seat) =>
+          seat.exam === undefined && seat.server === machine.server.fingerprint && seat.member === machine.member
       )
       .map(({ id }) => nameSeatParts(id).project)
-    const others = projects.filter(({ name, config }) => !own.includes(name) && config[seatKeys.member] === site.member)
+    const others = projects.filter(
+      ({ name, config }) => !own.includes(name) && config[seatKeys.member] === machine.member
+    )
     const reserved = (kind: 'memory' | 'disk'): number =>
       others.reduce((sum, { config }) => sum + (Number(config[seatKeys[kind]]) || 0), own.length * register[kind])
-    const { size, free } = await fetchDisk(serverPool, site, register)
+    const { size, free } = await fetchDisk(serverPool, machine, register)
     return {
       cores: cpu.total,
       memory: memory.total / gibibyte,

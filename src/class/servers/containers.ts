@@ -13,7 +13,7 @@ import { instanceSchema } from '../../engines/lxd/instance.ts'
 import { madeBy, poolName } from '../../engines/lxd/names.ts'
 import { nameTemplate, removeInstance } from '../../engines/lxd/template.ts'
 import { nameTemplateProject } from '../names.ts'
-import type { Site } from './reach.ts'
+import type { ServerMachine } from './reach.ts'
 
 export const volumesPath = `/1.0/storage-pools/${poolName}/volumes/custom`
 
@@ -37,23 +37,23 @@ export const isCreated = (found: unknown): boolean =>
  * @param own returns the settings of one machine
  */
 export const ensureOnAll = async (
-  site: Site,
+  machine: ServerMachine,
   collection: string,
   wanted: { readonly name: string; readonly config: object; readonly [key: string]: unknown },
   own: (member: string | undefined) => Promise<object>
 ): Promise<void> => {
   const on = async <T>(member: string | undefined, use: (client: LxdClient) => Promise<T>): Promise<T> => {
-    const client = new LxdClient({ remote: site.remote, project: 'default', member })
-    return use(client).finally(() => client[Symbol.dispose]())
+    const client = new LxdClient({ remote: machine.remote, project: 'default', member })
+    return use(client).finally(() => client.close())
   }
   const found = await on(undefined, (client) => client.find(`${collection}/${wanted.name}`))
   if (isCreated(found)) return
   const { locations } = z.object({ locations: z.array(z.string()).nullish() }).parse(found ?? {})
-  for (const member of site.members.filter((one) => !locations?.includes(one))) {
+  for (const member of machine.members.filter((one) => !locations?.includes(one))) {
     const config = await own(member)
     await on(member, (client) => client.change('POST', collection, { ...wanted, config }))
   }
-  const config = { ...wanted.config, ...(site.member === undefined && (await own(undefined))) }
+  const config = { ...wanted.config, ...(machine.member === undefined && (await own(undefined))) }
   await on(undefined, (client) => client.change('POST', collection, { description: madeBy, ...wanted, config }))
 }
 
@@ -99,7 +99,7 @@ export const rootDisk = { type: 'disk', pool: poolName, path: '/', size: '2GiB' 
 
 /** This object locates the template of a machine, or its copy in another project. */
 export interface Template {
-  readonly site: Site
+  readonly machine: ServerMachine
   readonly hash: string
   readonly project?: string
 }
@@ -107,7 +107,7 @@ export interface Template {
 /** Creates a stopped copy of the controllers' template, without their package archive. */
 export const ensureContainer = async (
   client: LxdClient,
-  { site, hash, project = nameTemplateProject(site.member) }: Template,
+  { machine, hash, project = nameTemplateProject(machine.member) }: Template,
   { name, config, devices }: Container,
   signal: AbortSignal
 ): Promise<void> => {

@@ -6,7 +6,7 @@ import { choosePoolSize, findPoolFile, readPoolSpace } from '../../engines/lxd/p
 import { nameMeasuringPool } from '../names.ts'
 import type { ClassRegister } from '../store.ts'
 import { ensureOnAll, isCreated } from './containers.ts'
-import type { Site } from './reach.ts'
+import type { ServerMachine } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
 
 /** The sizes are in GiB. */
@@ -16,10 +16,14 @@ export interface Disk {
 }
 
 /** A cluster makes no pool while a member is away. Until the next call, only the storage pool's size is known. */
-export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { id }: ClassRegister): Promise<void> => {
-  if ((await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
+export const ensureMeasuringPool = async (
+  serverPool: ServerPool,
+  machine: ServerMachine,
+  { id }: ClassRegister
+): Promise<void> => {
+  if ((await serverPool.machinesOf(machine.server)).every(({ isOnline }) => isOnline))
     await ensureOnAll(
-      site,
+      machine,
       '/1.0/storage-pools',
       { name: nameMeasuringPool(id), driver: 'dir', config: {} },
       async () => ({})
@@ -27,14 +31,18 @@ export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { 
 }
 
 /** Measures the room in the pool of a machine, or else in the pool that would be made. */
-export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: ClassRegister): Promise<Disk> => {
-  const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
+export const fetchDisk = async (
+  serverPool: ServerPool,
+  machine: ServerMachine,
+  { id }: ClassRegister
+): Promise<Disk> => {
+  const [server, local] = [serverPool.client(machine), serverPool.client(machine, 'default')]
   const spaceOf = async (name: string) =>
-    isCreated(await server.find(`/1.0/storage-pools/${name}`)) ? readPoolSpace(machine, name) : undefined
+    isCreated(await server.find(`/1.0/storage-pools/${name}`)) ? readPoolSpace(local, name) : undefined
   const [pool, real] = await Promise.all([spaceOf(poolName), spaceOf(nameMeasuringPool(id))])
   const reallyFree = real ? real.total - real.used : Number.POSITIVE_INFINITY
   const { total, used } = pool ?? { total: choosePoolSize(reallyFree), used: 0 }
-  const isInFile = pool === undefined || (await findPoolFile(machine)) !== undefined
+  const isInFile = pool === undefined || (await findPoolFile(local)) !== undefined
   const free = isInFile ? Math.min(total - used, reallyFree) : total - used
   return { size: (used + free) / gibibyte, free: free / gibibyte }
 }

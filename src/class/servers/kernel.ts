@@ -12,7 +12,7 @@ import {
 } from '../../engines/lxd/kernel-limits.ts'
 import { removeInstance } from '../../engines/lxd/template.ts'
 import { ensureContainer, runInInstance, switchInstance } from './containers.ts'
-import type { Site } from './reach.ts'
+import type { ServerMachine } from './reach.ts'
 
 /** Desk and gate together use about as much as a fourth controller. */
 export const controllersPerSeat = 4
@@ -55,13 +55,13 @@ export const judgeKernel = (server: string, printed: string, seats: number): str
  */
 export const checkKernel = async (
   client: LxdClient,
-  { site, hash, seats }: { readonly site: Site; readonly hash: string; readonly seats: number },
+  { machine, hash, seats }: { readonly machine: ServerMachine; readonly hash: string; readonly seats: number },
   signal: AbortSignal
 ): Promise<string | undefined> => {
-  const name = `limits-${site.members.indexOf(site.member ?? '') + 1}`
-  await ensureContainer(client, { site, hash }, { name, config: {}, devices: {} }, signal)
+  const name = `limits-${machine.members.indexOf(machine.member ?? '') + 1}`
+  await ensureContainer(client, { machine, hash }, { name, config: {}, devices: {} }, signal)
   await switchInstance(client, name, 'Running')
   const printed = await runInInstance(client, name, `${limitsScript}\n${signalTrial}`, { signal })
   await removeInstance(client, name, signal)
-  return judgeKernel(site.name, printed, seats)
+  return judgeKernel(machine.name, printed, seats)
 }

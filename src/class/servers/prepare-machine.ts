@@ -37,7 +37,7 @@ import { ensureItem, ensureOnAll, ensureProject } from './containers.ts'
 import { ensureMeasuringPool, fetchDisk } from './disk.ts'
 import { checkKernel } from './kernel.ts'
 import { type Shipment, shipProgram } from './program.ts'
-import type { Site } from './reach.ts'
+import type { ServerMachine } from './reach.ts'
 import { findLowLevel, type LowLevel } from './restore-trial.ts'
 import type { ServerPool } from './server-pool.ts'
 
@@ -76,14 +76,14 @@ export const prepareShipment = async (
   return { course, volume: programVolume, labs: course.labs, courseFolder, ofExam, target, hash, cache: home.cache }
 }
 
-const ensurePool = (serverPool: ServerPool, site: Site, register: ClassRegister): Promise<void> =>
+const ensurePool = (serverPool: ServerPool, machine: ServerMachine, register: ClassRegister): Promise<void> =>
   ensureOnAll(
-    site,
+    machine,
     '/1.0/storage-pools',
-    { name: poolName, driver: site.hasBtrfs ? 'btrfs' : 'dir', config: mark },
+    { name: poolName, driver: machine.hasBtrfs ? 'btrfs' : 'dir', config: mark },
     async (member) => {
-      if (!site.hasBtrfs) return {}
-      const { size } = await fetchDisk(serverPool, { ...site, member }, register)
+      if (!machine.hasBtrfs) return {}
+      const { size } = await fetchDisk(serverPool, { ...machine, member }, register)
       return { size: String(Math.floor(size) * gibibyte) }
     }
   )
@@ -94,32 +94,32 @@ const ensurePool = (serverPool: ServerPool, site: Site, register: ClassRegister)
  */
 const withinLab = [{ action: 'allow', state: 'enabled', destination: `${deskPrefix}.0.0/16,224.0.0.18/32` }]
 
-type SiteWork<T> = (
+type MachineWork<T> = (
   serverPool: ServerPool,
-  site: Site,
+  machine: ServerMachine,
   register: ClassRegister,
   shipment: ClassShipment,
   job: Job
 ) => Promise<T>
 
-const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { target, hash, cache }, job) => {
-  if (site.architecture !== target.architecture.engine)
+const ensureSharedParts: MachineWork<void> = async (serverPool, machine, register, { target, hash, cache }, job) => {
+  if (machine.architecture !== target.architecture.engine)
     throw environmentError('class-architecture', {
-      server: site.name,
-      has: site.architecture,
+      server: machine.name,
+      has: machine.architecture,
       own: target.architecture.engine
     })
-  await ensureMeasuringPool(serverPool, site, register)
-  await ensurePool(serverPool, site, register)
-  const templates = nameTemplateProject(site.member)
-  await ensureProject(serverPool.client(site), templates, mark, job.signal)
-  await ensureProject(serverPool.client(site), nameClassProject(register.id), mark, job.signal)
+  await ensureMeasuringPool(serverPool, machine, register)
+  await ensurePool(serverPool, machine, register)
+  const templates = nameTemplateProject(machine.member)
+  await ensureProject(serverPool.client(machine), templates, mark, job.signal)
+  await ensureProject(serverPool.client(machine), nameClassProject(register.id), mark, job.signal)
   const filter = { name: nameClassFilter(register.id), ingress: withinLab, egress: withinLab }
-  await ensureItem(serverPool.client(site), '/1.0/network-acls', filter, job.signal)
+  await ensureItem(serverPool.client(machine), '/1.0/network-acls', filter, job.signal)
   // A cluster makes no bridges while a member is away, and has to grade then, too.
-  if (site.member !== undefined && (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
+  if (machine.member !== undefined && (await serverPool.machinesOf(machine.server)).every(({ isOnline }) => isOnline))
     for (let turn = 0; turn <= shellTurn; turn += 1)
-      await ensureBridges(site, register.id, nameGradingNetworks(register.id, turn))
+      await ensureBridges(machine, register.id, nameGradingNetworks(register.id, turn))
   const kept = await Promise.all(releases.map((release) => hashRecipe(recipeFolder, { ...target, release })))
   const build = {
     runProgram,
@@ -129,7 +129,7 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { t
     mirror: findNamedMirror(process.env),
     user: createHost(runProgram).user
   }
-  const preparation = { client: serverPool.client(site, templates), hash, kept, build, freeBytes: async () => 0 }
+  const preparation = { client: serverPool.client(machine, templates), hash, kept, build, freeBytes: async () => 0 }
   await prepareInTurn(
     { isPrepared: async () => false, prepare: () => prepareLxd(preparation, job) },
     target.release,
@@ -137,51 +137,55 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { t
   )
 }
 
-const learnersOn = (site: Site, { learners }: ClassRegister): readonly ClassMember[] =>
-  learners.filter(({ seat }) => seat.server === site.server.fingerprint && seat.member === site.member)
+const learnersOn = (machine: ServerMachine, { learners }: ClassRegister): readonly ClassMember[] =>
+  learners.filter(({ seat }) => seat.server === machine.server.fingerprint && seat.member === machine.member)
 
 /** A seat keeps its first template, even after an update has brought a newer template. */
 const withTemplates = async (
   serverPool: ServerPool,
-  site: Site,
+  machine: ServerMachine,
   register: ClassRegister,
   shipment: Shipment
 ): Promise<Shipment> => {
   const newest = `/1.0/instances/${nameTemplate(shipment.hash).instance}`
-  for (const seat of learnersOn(site, register).flatMap(listSeats))
-    if (seat.isReady && (await serverPool.client(site, nameSeatParts(seat.id).project).find(newest)) === undefined)
+  for (const seat of learnersOn(machine, register).flatMap(listSeats))
+    if (seat.isReady && (await serverPool.client(machine, nameSeatParts(seat.id).project).find(newest)) === undefined)
       return { ...shipment, hasOlderSeats: true }
   return shipment
 }
 
-const shipVolumes: SiteWork<void> = async (serverPool, site, register, shipment, job) => {
-  const client = serverPool.client(site, nameClassProject(register.id))
-  const forSeats = await withTemplates(serverPool, site, register, shipment)
-  await shipProgram(client, site, forSeats, job)
-  if (shipment.ofExam) await shipProgram(client, site, { ...forSeats, ...shipment.ofExam }, job)
+const shipVolumes: MachineWork<void> = async (serverPool, machine, register, shipment, job) => {
+  const client = serverPool.client(machine, nameClassProject(register.id))
+  const forSeats = await withTemplates(serverPool, machine, register, shipment)
+  await shipProgram(client, machine, forSeats, job)
+  if (shipment.ofExam) await shipProgram(client, machine, { ...forSeats, ...shipment.ofExam }, job)
 }
 
 /** Updates the program and the course. Existing seats need no trials, and a failed trial must not stop an exam. */
-export const updateSite: SiteWork<void> = async (serverPool, site, register, shipment, job) => {
-  await ensureSharedParts(serverPool, site, register, shipment, job)
-  await shipVolumes(serverPool, site, register, shipment, job)
+export const updateMachine: MachineWork<void> = async (serverPool, machine, register, shipment, job) => {
+  await ensureSharedParts(serverPool, machine, register, shipment, job)
+  await shipVolumes(serverPool, machine, register, shipment, job)
 }
 
-interface PreparedSite {
-  /** The seats of the site need this setting. */
+interface PreparedMachine {
+  /** The seats of the machine need this setting. */
   readonly lowLevel: LowLevel
-  /** If this key is set, Corosync does not start until root has run this command on the site. */
+  /** If this key is set, Corosync does not start until root has run this command on the machine. */
   readonly buffersCommand: string | undefined
 }
 
-/** Works like `updateSite`, and also tries whether kernel and engine allow new seats. The call can be repeated. */
-export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, register, shipment, job) => {
+/** Works like `updateMachine`, and also tries whether kernel and engine allow new seats. The call can be repeated. */
+export const prepareMachine: MachineWork<PreparedMachine> = async (serverPool, machine, register, shipment, job) => {
   const { hash } = shipment
-  await ensureSharedParts(serverPool, site, register, shipment, job)
-  const client = serverPool.client(site, nameClassProject(register.id))
-  const buffersCommand = await checkKernel(client, { site, hash, seats: learnersOn(site, register).length }, job.signal)
-  await shipVolumes(serverPool, site, register, shipment, job)
+  await ensureSharedParts(serverPool, machine, register, shipment, job)
+  const client = serverPool.client(machine, nameClassProject(register.id))
+  const buffersCommand = await checkKernel(
+    client,
+    { machine, hash, seats: learnersOn(machine, register).length },
+    job.signal
+  )
+  await shipVolumes(serverPool, machine, register, shipment, job)
   const project = `${nameClassProject(register.id)}-trial`
-  const trial = { project, member: site.member, templates: nameTemplateProject(site.member), hash }
-  return { lowLevel: await findLowLevel(serverPool.client(site, 'default'), trial, job.signal), buffersCommand }
+  const trial = { project, member: machine.member, templates: nameTemplateProject(machine.member), hash }
+  return { lowLevel: await findLowLevel(serverPool.client(machine, 'default'), trial, job.signal), buffersCommand }
 }

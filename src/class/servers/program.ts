@@ -28,7 +28,7 @@ import {
   switchInstance,
   volumesPath
 } from './containers.ts'
-import type { Site } from './reach.ts'
+import type { ServerMachine } from './reach.ts'
 
 export interface Shipment {
   readonly volume: string
@@ -150,7 +150,12 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
  * Updates the volume of a machine. Running programs keep the folder that they were started from, and the folder before
  * that is removed. There is only one course, so that no program keeps a lab that has become part of an exam.
  */
-export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
+export const shipProgram = async (
+  client: LxdClient,
+  machine: ServerMachine,
+  shipment: Shipment,
+  job: Job
+): Promise<void> => {
   const { signal } = job
   const { courseFolder, hash } = shipment
   const packages = shipment.labs.flatMap(listPackageSets).map((set) => [set.id, set.packages])
@@ -160,9 +165,9 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
   await ensureItem(client, volumesPath, { name: shipment.volume }, signal)
   if (volumeSchema.parse(await client.get(volume)).config[marked] === `${program} ${labs}`) return
   job.report({ step: 'copy-program' })
-  const name = `${shipment.volume}-loader-${site.members.indexOf(site.member ?? '') + 1}`
+  const name = `${shipment.volume}-loader-${machine.members.indexOf(machine.member ?? '') + 1}`
   const devices = { program: makeVolumeDevice(shipment.volume, inside.programs, 'write') }
-  await ensureContainer(client, { site, hash }, { name, config: {}, devices }, signal)
+  await ensureContainer(client, { machine, hash }, { name, config: {}, devices }, signal)
   await switchInstance(client, name, 'Running')
   const run: Run = (script, file) =>
     runInInstance(client, name, script, {

@@ -79,8 +79,8 @@ const aboutSchema = z.object({
 
 const membersSchema = z.array(z.object({ server_name: z.string(), url: z.string(), status: z.string() }))
 
-/** A site is one machine that runs seats: a server, or a member of a cluster. */
-export interface Site {
+/** This machine runs seats. It is a single server, or a member of a cluster. */
+export interface ServerMachine {
   /** Messages show this name. */
   readonly name: string
   readonly server: Server
@@ -109,7 +109,10 @@ const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise
 }
 
 /** Lists the machines of a server. @throws environment error `class-server-…` */
-export const fetchSites = async ({ certificate, key }: Credentials, server: Server): Promise<readonly Site[]> => {
+export const fetchMachines = async (
+  { certificate, key }: Credentials,
+  server: Server
+): Promise<readonly ServerMachine[]> => {
   const { address } = await findAddress(server)
   const remote = { address, pinned: server.pinned, certificate, key }
   return withClient(remote, async (client) => {
@@ -128,7 +131,7 @@ export const fetchSites = async ({ certificate, key }: Credentials, server: Serv
     }
     const found = membersSchema.parse(await client.get('/1.0/cluster/members?recursion=1'))
     const members = found.map(({ server_name }) => server_name)
-    return found.map(({ server_name: name, url, status }): Site => {
+    return found.map(({ server_name: name, url, status }): ServerMachine => {
       const ownAddress = url.replace('https://', '')
       const { host } = parseEndpoint(ownAddress)
       return { ...common, name, member: name, members, ownAddress, host, isOnline: status === 'Online' }
@@ -156,7 +159,7 @@ export const joinServer = async (credentials: Credentials, token: Token): Promis
   const { certificate, key } = credentials
   await withClient({ address, pinned, certificate, key }, (client) => redeemToken(client, address, token.text))
   const server = { fingerprint: token.fingerprint, pinned, addresses: [address] }
-  const members = (await fetchSites(credentials, server)).flatMap(({ member, ownAddress }) =>
+  const members = (await fetchMachines(credentials, server)).flatMap(({ member, ownAddress }) =>
     member ? ownAddress : []
   )
   return { ...server, addresses: [...new Set([address, ...members])] }

@@ -59,22 +59,22 @@ const sendAsset = (
 }
 
 export const answerRequest = async (
-  site: Website,
+  website: Website,
   request: IncomingMessage,
   response: ServerResponse
 ): Promise<void> => {
-  const { access, origin } = site
+  const { access, origin } = website
   const { method, headers } = request
   const { pathname, searchParams } = parseTarget(request)
   const locale = chooseLanguage(request)
-  const messages = site.catalogues[locale]
+  const messages = website.catalogues[locale]
   const send = (status: number, body: string, type = 'text/plain'): void =>
     void response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8` }).end(body)
   const refuse = (status: number, reason: keyof Messages['web']['notices']): void =>
     send(status, messages.web.notices[reason])
   response.setHeaders(new Map(Object.entries({ ...commonHeaders, 'Content-Security-Policy': makePolicy(origin) })))
 
-  const asset = site.assets.get(pathname)
+  const asset = website.assets.get(pathname)
   if (method === 'GET' && asset !== undefined) return sendAsset(asset, request, response)
   if (method === 'GET' && pathname === '/') return send(200, renderPage(messages, locale), 'text/html')
   // A browser sends no origin with a GET of its own page.
@@ -85,7 +85,7 @@ export const answerRequest = async (
   const route = `${method} ${pathname}`
   if (route === 'POST /login') {
     if (!(Number(headers['content-length']) <= maxBodyBytes)) return refuse(413, 'wrong-link')
-    const result = await access.exchange(await text(request), site.findAddress(request))
+    const result = await access.exchange(await text(request), website.findAddress(request))
     if (typeof result === 'string') return refuse(result === 'wrong-link' ? 401 : 429, result)
     return void response.writeHead(204, { 'Set-Cookie': result.cookie }).end()
   }

@@ -83,7 +83,7 @@ export const startWebServer = async (options: WebOptions): Promise<WebServer> =>
   const access = new Access(options.secret, options.readLogins)
   const forwardedFor = ({ headers }: IncomingMessage): string | undefined =>
     certificate === undefined ? headers['x-forwarded-for']?.toString().split(',').at(-1)?.trim() : undefined
-  const site: Website = {
+  const website: Website = {
     origin,
     access,
     // `loadMessages` is not used, because on a desk the command is `quorate`, however the instructor starts it.
@@ -100,14 +100,14 @@ export const startWebServer = async (options: WebOptions): Promise<WebServer> =>
   if (secure) limitConnections(server)
   server.on(
     'request',
-    (request, response) => void answerRequest(site, request, response).catch(() => response.destroy())
+    (request, response) => void answerRequest(website, request, response).catch(() => response.destroy())
   )
 
   const sockets = new WebSocketServer({ noServer: true, maxPayload: limits.messageBytes })
   server.on('upgrade', (request, stream, head) => {
     stream.on('error', () => stream.destroy())
     const locale = chooseLanguage(request)
-    const { notices } = site.catalogues[locale].web
+    const { notices } = website.catalogues[locale].web
     const { pathname, searchParams } = parseTarget(request)
     const login = access.findLogin(request)
     if (pathname !== '/terminal') return refuseUpgrade(stream, 404, notices.absent)

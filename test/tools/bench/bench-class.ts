@@ -72,7 +72,7 @@ const withUi = (isAtWork: boolean) => async (): Promise<number> =>
     const { register } = work.open
     const { seat } = register.learners.at(-1) ?? {}
     if (seat === undefined) throw new Error('no learner')
-    const client = work.serverPool.client(await work.serverPool.siteOf(seat), nameClassProject(register.id))
+    const client = work.serverPool.client(await work.serverPool.machineOf(seat), nameClassProject(register.id))
     const ui = await client.startSession(`desk-${seat.id}`, ['quorate', 'learn', 'first'], {
       terminal: { columns: 120, rows: 36 },
       environment: { HOME: '/root', LANG: 'C.UTF-8', TERM: 'xterm-256color' }

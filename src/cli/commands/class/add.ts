@@ -30,7 +30,7 @@ import { loadRoster } from '../../grading/roster-file.ts'
 import { confirm } from '../../output/confirm.ts'
 import { formatTable } from '../../output/table.ts'
 import {
-  createSitePreparer,
+  createMachinePreparer,
   explainError,
   loadRules,
   parseNumberOption,
@@ -180,13 +180,13 @@ const build = async (
         ({ student, seat }) => named.size === 0 || named.has(toComparable(student)) || !seat.isReady
       )
       const stopped = new Set<ClassMember>()
-      const prepare = await createSitePreparer(context, work)
+      const prepare = await createMachinePreparer(context, work)
       const results = await runForLearners(context, work, learners, async (seat, learner) => {
         await waitUntilSaved(context.home, learner, context.job.signal)
         await adoptAttempts(work, seat, learner)
         await buildSeat(work, seat, learner, { ...(await prepare(seat, learner)), isDeskOnly: options.desksOnly })
         if ((await seat.deskState()) !== 'running') stopped.add(learner)
-        return context.messages.class.ready(seat.site.name)
+        return context.messages.class.ready(seat.machine.name)
       })
       return printResults(context, results, nextSteps(context, work.open.register, learners, stopped))
     })

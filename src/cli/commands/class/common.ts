@@ -8,10 +8,15 @@ import type { Building } from '../../../class/acts.ts'
 import { type ClassAdjustments, readClassAdjustments } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { getGradingLock, type LockSeat, makeSeatLocker, refuseWhileGrading } from '../../../class/locks.ts'
-import type { SeatOnSite } from '../../../class/seats/seat.ts'
+import type { SeatOnMachine } from '../../../class/seats/seat.ts'
 import { maxCopies } from '../../../class/servers/placement.ts'
-import { type ClassShipment, prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-machine.ts'
-import type { Site } from '../../../class/servers/reach.ts'
+import {
+  type ClassShipment,
+  prepareMachine,
+  prepareShipment,
+  updateMachine
+} from '../../../class/servers/prepare-machine.ts'
+import type { ServerMachine } from '../../../class/servers/reach.ts'
 import { ServerPool } from '../../../class/servers/server-pool.ts'
 import { type ClassMember, OpenClass, requireClass, requireNamedLearners, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
@@ -141,7 +146,7 @@ export const runForLearners = (
   context: CliContext,
   work: ClassWork,
   learners: readonly ClassMember[],
-  task: (seat: SeatOnSite, learner: ClassMember) => Promise<string>
+  task: (seat: SeatOnMachine, learner: ClassMember) => Promise<string>
 ): Promise<readonly Done<string>[]> => {
   let count = 0
   const told = new Set<QuorateError>()
@@ -180,46 +185,46 @@ export const printResults = (context: CliContext, results: readonly Done<string>
 }
 
 /** Runs `use` once for each machine, when its first learner needs it. @returns the function to call for each seat */
-const onceForEachSite = async <T extends object>(
+const onceForEachMachine = async <T extends object>(
   context: CliContext,
   work: ClassWork,
-  use: (site: Site, shipment: ClassShipment) => Promise<T>
-): Promise<(seat: SeatOnSite, learner: ClassMember) => Promise<T & Omit<Building, 'lowLevel'>>> => {
+  use: (machine: ServerMachine, shipment: ClassShipment) => Promise<T>
+): Promise<(seat: SeatOnMachine, learner: ClassMember) => Promise<T & Omit<Building, 'lowLevel'>>> => {
   const { adjustmentsOf } = await loadRulesAndWarn(context, work)
   const shipment = await prepareShipment(context.home, work.open.register, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<T>>()
-  // The sites take turns, because they share the image that is built here, and the members of a cluster share a pool.
+  // The machines take turns, because they share the image that is built here, and members of a cluster share a pool.
   const inTurn = pLimit(1)
-  return async ({ site }, learner) => {
-    const key = `${site.server.fingerprint} ${site.member}`
+  return async ({ machine }, learner) => {
+    const key = `${machine.server.fingerprint} ${machine.member}`
     const preparing = prepared.getOrInsertComputed(key, () =>
       inTurn(() => {
-        context.remark(context.messages.class.preparing(site.name))
-        return use(site, shipment)
+        context.remark(context.messages.class.preparing(machine.name))
+        return use(machine, shipment)
       })
     )
     return { ...shipment, ...(await preparing), adjustments: adjustmentsOf(learner) }
   }
 }
 
-export const createSitePreparer = (context: CliContext, work: ClassWork) =>
-  onceForEachSite(context, work, async (site, shipment) => {
-    const { lowLevel, buffersCommand } = await prepareSite(
+export const createMachinePreparer = (context: CliContext, work: ClassWork) =>
+  onceForEachMachine(context, work, async (machine, shipment) => {
+    const { lowLevel, buffersCommand } = await prepareMachine(
       work.serverPool,
-      site,
+      machine,
       work.open.register,
       shipment,
       work.job
     )
-    if (lowLevel === 'allow') context.remark(context.messages.class.lowLevel(site.name))
-    if (buffersCommand) context.remark(context.messages.class.lowBuffers(site.name, buffersCommand))
+    if (lowLevel === 'allow') context.remark(context.messages.class.lowLevel(machine.name))
+    if (buffersCommand) context.remark(context.messages.class.lowBuffers(machine.name, buffersCommand))
     return { lowLevel }
   })
 
 /** The returned function gives a machine the present program and course. */
-export const createSiteUpdater = (context: CliContext, work: ClassWork) =>
-  onceForEachSite(context, work, async (site, shipment) => {
-    await updateSite(work.serverPool, site, work.open.register, shipment, work.job)
+export const createMachineUpdater = (context: CliContext, work: ClassWork) =>
+  onceForEachMachine(context, work, async (machine, shipment) => {
+    await updateMachine(work.serverPool, machine, work.open.register, shipment, work.job)
     return {}
   })
 

@@ -9,7 +9,7 @@ import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
 import { getBackupLock } from '../../../class/locks.ts'
 import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefing.ts'
-import type { SeatOnSite } from '../../../class/seats/seat.ts'
+import type { SeatOnMachine } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { acquireLock } from '../../../progress/store/lock.ts'
@@ -21,7 +21,7 @@ const runForNamed = async (
   context: CliContext,
   work: ClassWork,
   names: readonly string[],
-  task: (seat: SeatOnSite, learner: ClassMember) => Promise<string>
+  task: (seat: SeatOnMachine, learner: ClassMember) => Promise<string>
 ): Promise<number> => {
   const results = await runForLearners(
     context,

@@ -15,7 +15,7 @@ import { extendExam } from '../../../course/grading/exam.ts'
 import type { Exam } from '../../../course/schema/course.ts'
 import { findAllowance, isExcused } from '../../../grading/gradebook/adjustments.ts'
 import type { CliContext } from '../../context.ts'
-import { createSiteUpdater, loadRules, lockClassInTurn, runForLearners } from './common.ts'
+import { createMachineUpdater, loadRules, lockClassInTurn, runForLearners } from './common.ts'
 
 export interface ExamWork extends ClassWork {
   readonly desksOnly?: boolean | undefined
@@ -81,7 +81,7 @@ export const moveLearners = (
     await removeLeftCopies(work)
     const moves = await plan()
     const { adjustmentsOf } = await loadRules(context, work)
-    const prepare = [...moves.values()].includes('exam') ? await createSiteUpdater(context, work) : undefined
+    const prepare = [...moves.values()].includes('exam') ? await createMachineUpdater(context, work) : undefined
     const learners = open.register.learners.filter(({ id }) => moves.has(id))
     const isDeskOnly = work.desksOnly
     return runForLearners(context, work, learners, async (seat, learner) => {

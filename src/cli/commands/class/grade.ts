@@ -8,7 +8,7 @@ import { countFiles, gradeHomework, gradeSavedExam, type LearnerGrading } from '
 import { noteGrade } from '../../../class/remove.ts'
 import { listExamRemarks } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
-import type { SeatOnSite } from '../../../class/seats/seat.ts'
+import type { SeatOnMachine } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import type { Done } from '../../../class/work.ts'
 import { findExam } from '../../../course/grading/exam.ts'
@@ -172,7 +172,7 @@ export const gradeLearners = (
       const onEvent = tellGradeProgress({ ...context, job, remark: (text) => context.remark(`${student}: ${text}`) })
       return { grader, courseFolder: context.courseFolder, locale: context.locale, job, ids: labIds, onEvent }
     }
-    const gradeSeat = async (seat: SeatOnSite, learner: ClassMember): Promise<string> => {
+    const gradeSeat = async (seat: SeatOnMachine, learner: ClassMember): Promise<string> => {
       const gradedAt = new Date().toISOString()
       const attempt = exam === undefined ? undefined : await readClassAttempt(context.home, learner, exam)
       if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken

@@ -1,17 +1,17 @@
 import { stat } from 'node:fs/promises'
 import { QuorateError } from '../../../base/errors.ts'
 import { fetchWork, recoverSeat } from '../../../class/acts.ts'
-import { chooseSites, createSeat } from '../../../class/enrol.ts'
+import { chooseMachines, createSeat } from '../../../class/enrol.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import { type ClassMember, locateFetchedDesk, requireNamedLearners } from '../../../class/store.ts'
 import { atSeat, type ClassWork, forLearners, getMachineKey } from '../../../class/work.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { changeClass, createSitePreparer, printResults, runForLearners } from './common.ts'
+import { changeClass, createMachinePreparer, printResults, runForLearners } from './common.ts'
 
 /** A server that no longer trusts the instructor does not count as lost. Its error ends the command. */
 const isLost = (work: ClassWork, { seat }: ClassMember): Promise<boolean> =>
-  work.serverPool.siteOf(seat).then(
+  work.serverPool.machineOf(seat).then(
     () => false,
     (error: unknown) => {
       if (error instanceof QuorateError && ['class-server-silent', 'class-server-other'].includes(error.code))
@@ -23,12 +23,16 @@ const isLost = (work: ClassWork, { seat }: ClassMember): Promise<boolean> =>
 /** Gives learners new seats on machines that answer. */
 const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void> => {
   const { open } = work
-  const sites = await chooseSites(work, lost.length)
+  const machines = await chooseMachines(work, lost.length)
   for (const [index, { id, seat: old, otherSeats = [] }] of lost.entries()) {
-    const site = sites[index]
-    if (site === undefined) continue
+    const machine = machines[index]
+    if (machine === undefined) continue
     // A cluster makes no bridges while a member is away. The learner's own bridges exist on all members.
-    const seat = await createSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
+    const seat = await createSeat(
+      machine,
+      old.port,
+      machine.server.fingerprint === old.server ? old.networks : undefined
+    )
     // The seats of ended exams are lost with their machine. The own seat stays, for a recovery after the exam.
     const gone = otherSeats.filter((other) => other.exam !== undefined && getMachineKey(other) === getMachineKey(old))
     const moved = { seat: { ...seat, exam: old.exam }, otherSeats: otherSeats.filter((other) => !gone.includes(other)) }
@@ -77,10 +81,10 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
     if (!(await confirm(context, texts.question))) return 1
     await move(work, lost)
     const learners = work.open.register.learners.filter(({ id }) => chosen.some((one) => one.id === id))
-    const prepare = await createSitePreparer(context, work)
+    const prepare = await createMachinePreparer(context, work)
     const results = await runForLearners(context, work, learners, async (seat, learner) => {
       const { isKept, lab } = await recoverSeat(work, seat, learner, await prepare(seat, learner))
-      return isKept ? texts.kept : texts.moved({ lab, server: seat.site.name })
+      return isKept ? texts.kept : texts.moved({ lab, server: seat.machine.name })
     })
     return printResults(context, results, texts.next)
   })

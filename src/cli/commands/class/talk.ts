@@ -6,7 +6,7 @@ import { stripControl } from '../../../base/text/control.ts'
 import { deskHome } from '../../../class/names.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { ShellHistory } from '../../../class/seats/history.ts'
-import type { SeatOnSite } from '../../../class/seats/seat.ts'
+import type { SeatOnMachine } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
@@ -20,7 +20,7 @@ const maxMessageLength = 20_000
 export const tellLearner = async (
   { messages }: CliContext,
   { open }: ClassWork,
-  seat: SeatOnSite,
+  seat: SeatOnMachine,
   learner: ClassMember,
   { text, isReply }: { readonly text: string; readonly isReply: boolean }
 ): Promise<boolean> => {
