@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { describeLateness } from '../../src/cli/grading/platform-tables.ts'
+import { describeLateness } from '../../src/grading/platforms/write-table.ts'
 import { parseTable } from '../../src/grading/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 

@@ -2,6 +2,7 @@ import { requireWritable, writeOut } from '../../base/files/out-file.ts'
 import { addMissingResultReasons, findEndedClass } from '../../class/results.ts'
 import { selectParts } from '../../course/grading/parts.ts'
 import { findTopWeight } from '../../grading/finding.ts'
+import { applyAllowances, describeUnused, loadExceptions } from '../../grading/gradebook/exceptions.ts'
 import { buildGradebook, formatGradebookCsv, type Gradebook } from '../../grading/gradebook/gradebook.ts'
 import { withInputs } from '../../grading/gradebook/inputs.ts'
 import type { Roster } from '../../grading/gradebook/roster.ts'
@@ -13,18 +14,22 @@ import {
   fillCanvas,
   fillMoodleWorksheet
 } from '../../grading/platforms/platforms.ts'
+import { describeLateness, type WrittenTable, writeFilledTable } from '../../grading/platforms/write-table.ts'
 import { renderClassPage } from '../../grading/report/class-page.ts'
 import { formatShortComment } from '../../grading/report/feedback.ts'
+import {
+  getFeedbackFolder,
+  linkFeedback,
+  requireFeedbackTarget,
+  writeFeedback
+} from '../../grading/report/write-feedback.ts'
 import { loadGradingContext } from '../../grading/scoring/grading-context.ts'
 import type { GradingContext } from '../../grading/scoring/regrade.ts'
 import { readTable } from '../../grading/table/table-file.ts'
 import { listTitledParts, type TitledPart } from '../../progress/score/parts.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
-import { applyAllowances, describeUnused, loadExceptions } from '../grading/adjusted.ts'
-import { getFeedbackFolder, linkFeedback, requireFeedbackTarget, writeFeedback } from '../grading/feedback.ts'
 import { showGradebook } from '../grading/gradebook-text.ts'
-import { describeLateness, type WrittenTable, writeFilledTable } from '../grading/platform-tables.ts'
 import { loadRoster } from '../grading/roster-file.ts'
 import { gradeFiles, isTroubled } from '../grading/submissions.ts'
 import { remarkOnEncodings } from '../output/encoding.ts'

@@ -4,6 +4,7 @@ import { listChallengeResults } from '../../grading/gradebook/challenge-results.
 import { isOpenEdit } from '../../grading/gradebook/decisions.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../../grading/gradebook/gradebook.ts'
 import type { Roster } from '../../grading/gradebook/roster.ts'
+import type { WrittenTable } from '../../grading/platforms/write-table.ts'
 import { describeDeductions, groupNotes } from '../../grading/report/words.ts'
 import { sumHelp } from '../../grading/scoring/help.ts'
 import { joinGroups, type LabGrade } from '../../progress/score/grade.ts'
@@ -11,7 +12,6 @@ import { fitText } from '../../render/terminal/cells.ts'
 import { describeBriefly } from '../../testbed/challenge/text.ts'
 import type { CliContext } from '../context.ts'
 import { formatTable } from '../output/table.ts'
-import type { WrittenTable } from './platform-tables.ts'
 import { adviseOnDecisions, countSubmissions, formatFindings, formatOpenEdits } from './submissions.ts'
 
 /** A name is shown whole up to this number of columns. */

@@ -3,6 +3,7 @@
 import { stripControl } from '../../base/text/control.ts'
 import { findTopWeight } from '../../grading/finding.ts'
 import { isOpenEdit } from '../../grading/gradebook/decisions.ts'
+import { loadExceptions } from '../../grading/gradebook/exceptions.ts'
 import { buildGradebook } from '../../grading/gradebook/gradebook.ts'
 import { withInputs } from '../../grading/gradebook/inputs.ts'
 import { groupNotes } from '../../grading/report/words.ts'
@@ -10,7 +11,6 @@ import { loadGradingContext } from '../../grading/scoring/grading-context.ts'
 import type { SubmissionFinding } from '../../i18n/subjects/submission-finding.ts'
 import { listTitledParts } from '../../progress/score/parts.ts'
 import type { CliContext } from '../context.ts'
-import { loadExceptions } from './adjusted.ts'
 import { formatFindings, formatOpenEdits, gradeFiles, listOpenEdits } from './submissions.ts'
 
 const aboutEdits: readonly SubmissionFinding['code'][] = [

@@ -8,10 +8,10 @@ import {
   suggestDecisions,
   suggestEditDecisions
 } from '../../grading/gradebook/decisions.ts'
+import type { Exceptions } from '../../grading/gradebook/exceptions.ts'
 import type { Inputs } from '../../grading/gradebook/inputs.ts'
 import { gradeFilesInPool } from '../../grading/gradebook/pool.ts'
 import type { CliContext } from '../context.ts'
-import type { Exceptions } from './adjusted.ts'
 
 /** Grades all files, and compares the files that are not rejected. `isBrief` leaves out why checks failed. */
 export const gradeFiles = async (

@@ -13,6 +13,7 @@ import {
 import { DeskService } from '../../../class/exam/desk-service.ts'
 import { getExamGradesFolder } from '../../../class/exam/grades.ts'
 import { holdExamLock } from '../../../class/exam/heartbeat.ts'
+import { bringAllBack, type ExamWork, listDueMoves, listMoves, SeatMover } from '../../../class/exam/moves.ts'
 import { Notices } from '../../../class/exam/notices.ts'
 import { Proctor } from '../../../class/exam/proctor.ts'
 import { createExamSeats } from '../../../class/exam/server-seats.ts'
@@ -26,7 +27,6 @@ import { findAllowance } from '../../../grading/gradebook/adjustments.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { explainError, loadRules, parseNumberOption, printResults, requireExam, withClass } from './common.ts'
 import { ExamLog } from './exam-log.ts'
-import { bringAllBack, type ExamWork, listDueMoves, listMoves, SeatMover } from './exam-seats.ts'
 import { adviseGradebook, gradeLearners } from './grade.ts'
 
 /** The periods are in ms. The adjustments are read at each tick of the clocks, the class and the course less often. */

@@ -8,18 +8,18 @@ import { callError, Interrupted } from '../../base/errors.ts'
 import { makeOutFolder, requireWritable, writeOut } from '../../base/files/out-file.ts'
 import { privateFileMode } from '../../base/files/private-file.ts'
 import { stripControl } from '../../base/text/control.ts'
-import type { Gradebook, GradebookRow } from '../../grading/gradebook/gradebook.ts'
-import { findUngraded } from '../../grading/gradebook/ungraded.ts'
-import { findUpload } from '../../grading/platforms/uploads.ts'
-import type { ClassPage } from '../../grading/report/class-page.ts'
+import type { CliContext } from '../../cli/context.ts'
+import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts'
+import { findUngraded } from '../gradebook/ungraded.ts'
+import { findUpload } from '../platforms/uploads.ts'
+import type { ClassPage } from './class-page.ts'
 import {
   adviseOnUpload,
   type FeedbackContext,
   nameFeedback,
   renderFeedbackPage,
   renderUngradedPage
-} from '../../grading/report/feedback.ts'
-import type { CliContext } from '../context.ts'
+} from './feedback.ts'
 
 /** For an archive, the result is the folder into which the archive is unpacked. */
 export const getFeedbackFolder = (target: string): string => target.replace(/\.zip$/i, '')

@@ -1,10 +1,10 @@
 // This module writes the filled tables of learning platforms, and says what has changed in them.
 
 import { keepEarlierFile, writeOut } from '../../base/files/out-file.ts'
-import { findLateness } from '../../grading/platforms/lateness.ts'
-import type { Filled } from '../../grading/platforms/platforms.ts'
-import { formatTableFile, type TableFile } from '../../grading/table/table-file.ts'
 import type { Messages } from '../../i18n/messages.ts'
+import { formatTableFile, type TableFile } from '../table/table-file.ts'
+import { findLateness } from './lateness.ts'
+import type { Filled } from './platforms.ts'
 
 export interface WrittenTable extends Filled {
   /** This file has the table as it was before. A table in which no cell changes needs no copy. */

@@ -4,30 +4,20 @@ import { callError } from '../../base/errors.ts'
 import { findAdjustmentsFile } from '../../class/adjustments.ts'
 import { listRoster } from '../../class/results.ts'
 import { type ClassRegister, readClass } from '../../class/store.ts'
+import type { CliContext } from '../../cli/context.ts'
 import { listGradedParts } from '../../course/grading/parts.ts'
-import { findTopWeight } from '../../grading/finding.ts'
-import { findAllowance } from '../../grading/gradebook/adjustments.ts'
-import {
-  type AdjustmentsFile,
-  parseAdjustments,
-  readAdjustments,
-  requireNoProblems
-} from '../../grading/gradebook/adjustments-file.ts'
-import { type ComparedSubmission, createStudentKey } from '../../grading/gradebook/compare.ts'
-import type { Inputs } from '../../grading/gradebook/inputs.ts'
-import { gradeSubmission } from '../../grading/gradebook/intake.ts'
-import { toComparable } from '../../grading/gradebook/names.ts'
-import {
-  createStudentFinder,
-  createStudentGuesser,
-  type Enrolled,
-  type FindStudent
-} from '../../grading/gradebook/roster.ts'
-import { packResult } from '../../grading/report/packed.ts'
-import type { GradingContext } from '../../grading/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Adjustment } from '../../i18n/subjects/submission-finding.ts'
-import type { CliContext } from '../context.ts'
+import { findTopWeight } from '../finding.ts'
+import { packResult } from '../report/packed.ts'
+import type { GradingContext } from '../scoring/regrade.ts'
+import { findAllowance } from './adjustments.ts'
+import { type AdjustmentsFile, parseAdjustments, readAdjustments, requireNoProblems } from './adjustments-file.ts'
+import { type ComparedSubmission, createStudentKey } from './compare.ts'
+import type { Inputs } from './inputs.ts'
+import { gradeSubmission } from './intake.ts'
+import { toComparable } from './names.ts'
+import { createStudentFinder, createStudentGuesser, type Enrolled, type FindStudent } from './roster.ts'
 
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {
   readonly path: string
