@@ -1,9 +1,9 @@
 // A class knows more than its submissions do: who wrote them, and why some are missing.
 
 import { existsSync } from 'node:fs'
-import type { Course } from '../course/course.ts'
 import { findExam } from '../course/grading/exam.ts'
 import { findAllowance } from '../grading/gradebook/adjustments.ts'
+import type { AskedResults, ClassRecords, KnownClass } from '../grading/gradebook/class-records.ts'
 import type { ComparedSubmission } from '../grading/gradebook/compare.ts'
 import type { Gradebook, GradebookRow } from '../grading/gradebook/gradebook.ts'
 import { createStudentFinder, type Enrolled } from '../grading/gradebook/roster.ts'
@@ -11,6 +11,7 @@ import { exportPublicKey, loadSigningKey } from '../grading/submission/key.ts'
 import type { Messages } from '../i18n/messages.ts'
 import type { SubmissionFinding } from '../i18n/subjects/submission-finding.ts'
 import type { Home } from '../progress/store/home.ts'
+import { findAdjustmentsFile } from './adjustments.ts'
 import { type ClassAttempt, findAttemptError, listClassAttempts, readAttemptOrError } from './exam/attempt.ts'
 import { findUnusedMinutes } from './exam/clock.ts'
 import { type ClassMember, type ClassRegister, locateFetchedHome, readClass, readEndedClasses } from './store.ts'
@@ -33,7 +34,7 @@ const readPublicKeys = async (home: Home, learners: readonly ClassMember[]): Pro
 }
 
 /** Finds the removed class that wrote these files. A dispute after the term has to find the same gradebook. */
-export const findEndedClass = async (
+const findEndedClass = async (
   home: Home,
   files: readonly ComparedSubmission[]
 ): Promise<ClassRegister | undefined> => {
@@ -61,12 +62,8 @@ export const dropUsualClassFindings = async (
   )
 }
 
-interface Asked {
+interface Asked extends AskedResults {
   readonly home: Home
-  readonly course: Course
-  /** The gradebook has these labs. */
-  readonly labs: readonly string[]
-  readonly messages: Messages
 }
 
 const whyNoResult = async (
@@ -132,4 +129,19 @@ export const addMissingResultReasons = async (
     return { ...row, findings: [...own, ...findings, ...remarks] }
   }
   return { ...gradebook, rows: await Promise.all(gradebook.rows.map(explain)) }
+}
+
+/** Gives a gradebook what the classes of a home know. */
+export const openClassRecords = (home: Home): ClassRecords => {
+  const describe = (register: ClassRegister | undefined): KnownClass | undefined =>
+    register && {
+      learners: listRoster(register),
+      addReasons: (gradebook, asked) => addMissingResultReasons(gradebook, register, { ...asked, home })
+    }
+  return {
+    adjustmentsFile: findAdjustmentsFile(home),
+    findPresent: async () => describe(await readClass(home)),
+    findEnded: async (files) => describe(await findEndedClass(home, files)),
+    dropUsualFindings: (files) => dropUsualClassFindings(home, files)
+  }
 }

@@ -3,8 +3,9 @@ import { getWeight } from '../../grading/finding.ts'
 import { listChallengeResults } from '../../grading/gradebook/challenge-results.ts'
 import { isOpenEdit } from '../../grading/gradebook/decisions.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../../grading/gradebook/gradebook.ts'
+import type { GradebookOutcome } from '../../grading/gradebook/make-gradebook.ts'
+import { countSubmissions } from '../../grading/gradebook/marking.ts'
 import type { Roster } from '../../grading/gradebook/roster.ts'
-import type { WrittenTable } from '../../grading/platforms/write-table.ts'
 import { describeDeductions, groupNotes } from '../../grading/report/words.ts'
 import { sumHelp } from '../../grading/scoring/help.ts'
 import { joinGroups, type LabGrade } from '../../progress/score/grade.ts'
@@ -12,24 +13,13 @@ import { fitText } from '../../render/terminal/cells.ts'
 import { describeBriefly } from '../../testbed/challenge/text.ts'
 import type { CliContext } from '../context.ts'
 import { formatTable } from '../output/table.ts'
-import { adviseOnDecisions, countSubmissions, formatFindings, formatOpenEdits } from './submissions.ts'
+import { adviseOnDecisions, formatFindings, formatOpenEdits } from './submissions.ts'
 
 /** A name is shown whole up to this number of columns. */
 const maxNameWidth = 40
 
-interface Outcome {
-  readonly notes: readonly string[]
-  readonly written: readonly string[]
-  /** These tables come from learning platforms. */
-  readonly filled: readonly WrittenTable[]
-  /** `moodle` is the table for Moodle's import, and `unsafe` names the students who are left out of that table. */
-  readonly moodle: string | undefined
-  readonly unsafe: readonly string[]
-  readonly roster: Roster | undefined
-}
-
-export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome: Outcome): void => {
-  const { written, filled, moodle, unsafe, roster, notes } = outcome
+export const showGradebook = (context: CliContext, outcome: GradebookOutcome): void => {
+  const { gradebook, written, filled, moodle, unsafe, roster, notes } = outcome
   const texts = context.messages.grade
   const incomplete = [
     ...filled.map(({ table: { path }, absent }) => ({ file: path, absent })),

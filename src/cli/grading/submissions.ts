@@ -1,36 +1,27 @@
 import { stripControl } from '../../base/text/control.ts'
-import { dropUsualClassFindings } from '../../class/results.ts'
-import { findTopWeight, getWeight } from '../../grading/finding.ts'
-import { type ComparedSubmission, compareSubmissions } from '../../grading/gradebook/compare.ts'
-import {
-  applyDecisions,
-  isOpenEdit,
-  suggestDecisions,
-  suggestEditDecisions
-} from '../../grading/gradebook/decisions.ts'
-import type { Exceptions } from '../../grading/gradebook/exceptions.ts'
-import type { Inputs } from '../../grading/gradebook/inputs.ts'
-import { gradeFilesInPool } from '../../grading/gradebook/pool.ts'
+import { openClassRecords } from '../../class/results.ts'
+import { getWeight } from '../../grading/finding.ts'
+import type { ComparedSubmission } from '../../grading/gradebook/compare.ts'
+import { isOpenEdit, suggestDecisions, suggestEditDecisions } from '../../grading/gradebook/decisions.ts'
+import type { Marking } from '../../grading/gradebook/marking.ts'
+import { loadGradingContext } from '../../grading/scoring/grading-context.ts'
 import type { CliContext } from '../context.ts'
 
-/** Grades all files, and compares the files that are not rejected. `isBrief` leaves out why checks failed. */
-export const gradeFiles = async (
-  context: CliContext,
-  inputs: Inputs,
-  { find, decisions, edits }: Exceptions,
-  isBrief: boolean
-): Promise<readonly ComparedSubmission[]> => {
-  const { report, signal } = context.job
-  const { courseFolder, locale, lab } = context
-  const onDone = (done: number): void => report({ step: 'regrade', done: done / inputs.files.length })
-  const graded = await gradeFilesInPool(
-    inputs,
-    { program: lab.program, courseFolder, locale, isBrief, edits },
-    signal,
-    onDone
-  )
-  return dropUsualClassFindings(context.home, compareSubmissions(applyDecisions(graded, decisions), find))
-}
+/** Loads the course of a call for grading, beside what the classes of its home know. */
+export const beginMarking = async ({
+  home,
+  courseFolder,
+  messages,
+  locale,
+  lab,
+  job
+}: CliContext): Promise<Marking> => ({
+  grading: await loadGradingContext(home, courseFolder, messages, locale),
+  classes: openClassRecords(home),
+  program: lab.program,
+  courseFolder,
+  job
+})
 
 /** Formats the remarks on a submission, each after the name of the file. The suggested decisions follow. */
 export const formatFindings = (
@@ -72,14 +63,3 @@ export const adviseOnDecisions = ({ messages }: CliContext, all: readonly Compar
   if (hasEdits) return [messages.grade.edits.decide]
   return all.some((submission) => suggestDecisions(submission).length > 0) ? [messages.homework.decide] : []
 }
-
-/** Counts the graded submissions, the withheld submissions among them, and the refused submissions. */
-export const countSubmissions = (all: readonly ComparedSubmission[]) => {
-  const refused = all.filter(({ kind }) => kind === 'refused').length
-  const withheld = all.filter(({ findings }) => findTopWeight(findings) === 'withheld').length
-  return { graded: all.length - refused, withheld, refused }
-}
-
-/** A person has to look at a troubled submission before the grades are used. */
-export const isTroubled = ({ findings }: ComparedSubmission): boolean =>
-  findings.some((finding) => getWeight(finding) !== 'note' || finding.code === 'twice')

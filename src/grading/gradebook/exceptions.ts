@@ -1,10 +1,7 @@
 // This module loads the instructor's exceptions for `gradebook` and `regrade`.
 
 import { callError } from '../../base/errors.ts'
-import { findAdjustmentsFile } from '../../class/adjustments.ts'
-import { listRoster } from '../../class/results.ts'
-import { type ClassRegister, readClass } from '../../class/store.ts'
-import type { CliContext } from '../../cli/context.ts'
+import type { Job } from '../../base/job.ts'
 import { listGradedParts } from '../../course/grading/parts.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Adjustment } from '../../i18n/subjects/submission-finding.ts'
@@ -13,6 +10,7 @@ import { packResult } from '../report/packed.ts'
 import type { GradingContext } from '../scoring/regrade.ts'
 import { findAllowance } from './adjustments.ts'
 import { type AdjustmentsFile, parseAdjustments, readAdjustments, requireNoProblems } from './adjustments-file.ts'
+import type { ClassRecords, KnownClass } from './class-records.ts'
 import { type ComparedSubmission, createStudentKey } from './compare.ts'
 import type { Inputs } from './inputs.ts'
 import { gradeSubmission } from './intake.ts'
@@ -22,40 +20,39 @@ import { createStudentFinder, createStudentGuesser, type Enrolled, type FindStud
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {
   readonly path: string
   readonly adjustments: readonly Adjustment[]
-  readonly ownClass: ClassRegister | undefined
+  readonly ownClass: KnownClass | undefined
   /** The students come from the roster, or else from the class in this home. */
   readonly students: readonly Enrolled[] | undefined
   readonly find: FindStudent
   /** Returns the adjustments of the student that a submission names. */
   readonly of: (student: string) => readonly Adjustment[]
   /** Matches the same entries with the learners of a class. A pipe could not be read a second time. */
-  readonly withClass: (ownClass: ClassRegister | undefined) => Exceptions
+  readonly withClass: (ownClass: KnownClass | undefined) => Exceptions
 }
 
-/** @param named the value of `--adjustments`. The default is the file of this home's class */
+/** Reads the named file, or else the file of this home's class. */
 export const loadExceptions = async (
-  { home, job }: Pick<CliContext, 'home' | 'job'>,
-  grading: GradingContext,
+  { grading, classes, job }: { readonly grading: GradingContext; readonly classes: ClassRecords; readonly job: Job },
   named: string | undefined,
   roster: readonly Enrolled[] | undefined
 ): Promise<Exceptions> => {
-  const path = named ?? findAdjustmentsFile(home)
+  const path = named ?? classes.adjustmentsFile
   const rules = { parts: listGradedParts(grading.course), timeZone: grading.course.file.grading?.timeZone }
   const file =
     path === undefined
       ? parseAdjustments('', '', rules)
       : requireNoProblems(await readAdjustments(path, rules, job.signal))
-  return matchStudents(path ?? '', file, roster, await readClass(home))
+  return matchStudents(path ?? '', file, roster, await classes.findPresent())
 }
 
 const matchStudents = (
   path: string,
   file: AdjustmentsFile,
   roster: readonly Enrolled[] | undefined,
-  ownClass: ClassRegister | undefined
+  ownClass: KnownClass | undefined
 ): Exceptions => {
   const { adjustments: written, decisions, edits, lines, guessed } = file
-  const students = roster ?? (ownClass?.learners.length ? listRoster(ownClass) : undefined)
+  const students = roster ?? (ownClass?.learners.length ? ownClass.learners : undefined)
   const [find, inClass] = [createStudentFinder(students ?? []), createStudentFinder(ownClass?.learners ?? [])]
   const adjustments = written.map((entry) => ({ ...entry, student: inClass(entry.student)?.student ?? entry.student }))
   const keyOf = (student: string): string => toComparable(find(student)?.student ?? student)

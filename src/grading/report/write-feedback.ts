@@ -7,8 +7,8 @@ import { ZipFile } from 'yazl'
 import { callError, Interrupted } from '../../base/errors.ts'
 import { makeOutFolder, requireWritable, writeOut } from '../../base/files/out-file.ts'
 import { privateFileMode } from '../../base/files/private-file.ts'
+import type { Job } from '../../base/job.ts'
 import { stripControl } from '../../base/text/control.ts'
-import type { CliContext } from '../../cli/context.ts'
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts'
 import { findUngraded } from '../gradebook/ungraded.ts'
 import { findUpload } from '../platforms/uploads.ts'
@@ -80,7 +80,7 @@ const writePages = async (folder: string, pages: Pages): Promise<number> => {
 
 /** @returns remarks for the instructor */
 export const writeFeedback = async (
-  { job }: CliContext,
+  job: Job,
   target: string,
   gradebook: Gradebook,
   context: FeedbackContext
