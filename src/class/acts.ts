@@ -1,6 +1,7 @@
 // This module has the instructor's actions on the seat of one learner.
 
 import { existsSync } from 'node:fs'
+import { environmentError } from '../base/errors.ts'
 import type { Course } from '../course/course.ts'
 import type { Adjustment } from '../i18n/subjects/submission-finding.ts'
 import { appendJournal, parseJournal, readJournal } from '../progress/journal/journal.ts'
@@ -18,6 +19,11 @@ import type { ClassWork } from './work.ts'
 
 /** On a busy server, starting controllers and solving the whole course may take these numbers of seconds. */
 const limits = { start: 600, solve: 7200 } as const
+
+/** @throws environment error `class-desk-stopped` */
+export const requireRunningDesk = async (seat: SeatOnMachine, { student }: ClassMember): Promise<void> => {
+  if ((await seat.deskState()) !== 'running') throw environmentError('class-desk-stopped', { name: student })
+}
 
 /** Starts a stopped desk for as long as `use` takes. */
 export const withDesk = async <T>(seat: SeatOnMachine, use: () => Promise<T>): Promise<T> => {

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Course } from '../course/course.ts'
 import { copyCourse } from '../course/load/copy.ts'
 import type { Home } from '../progress/store/home.ts'
+import type { ClassCall } from './call.ts'
 import { getRegisterFile } from './store.ts'
 
 const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
@@ -13,6 +14,19 @@ const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
 /** The result is undefined if the home has no class, and for an earlier release's class until its next `class add`. */
 export const findKeptCourse = (home: Home): string | undefined =>
   existsSync(getRegisterFile(home)) && existsSync(folderOf(home)) ? folderOf(home) : undefined
+
+/** Finds the folder of the course that the desks have. */
+export const findDesksCourse = ({ home, courseFolder }: Pick<ClassCall, 'home' | 'courseFolder'>): string =>
+  findKeptCourse(home) ?? courseFolder
+
+/** Makes a copy of the class's course for a grade, because `class add` may replace the course meanwhile. */
+export const prepareGradingCourse = async ({ home, courseFolder, isCourseNamed }: ClassCall): Promise<string> => {
+  const kept = findKeptCourse(home)
+  if (isCourseNamed || kept === undefined) return courseFolder
+  const copy = `${kept}-for-grading`
+  await copyCourse(kept, copy)
+  return copy
+}
 
 export const keepCourse = (home: Home, { folder }: Pick<Course, 'folder'>): Promise<void> =>
   copyCourse(folder, folderOf(home))

@@ -1,11 +1,11 @@
 // This module works on a few seats at a time on each machine. The failure of one seat stops no other seat.
 
-import { Interrupted, type QuorateError, toQuorateError } from '../base/errors.ts'
+import { Interrupted, internalError, type QuorateError, toQuorateError } from '../base/errors.ts'
 import type { Job } from '../base/job.ts'
 import type { LockSeat } from './locks.ts'
 import { SeatOnMachine } from './seats/seat.ts'
 import type { ServerPool } from './servers/server-pool.ts'
-import type { ClassMember, OpenClass, Seat } from './store.ts'
+import { type ClassMember, type OpenClass, requireNamedLearners, type Seat } from './store.ts'
 
 export interface ClassWork {
   readonly open: OpenClass
@@ -15,6 +15,12 @@ export interface ClassWork {
   readonly lockSeat?: LockSeat
   /** `forLearners` takes this many learners of a machine at once, in place of `atOnce`. */
   readonly concurrency?: number
+}
+
+export const requireLearner = ({ open }: ClassWork, name: string): ClassMember => {
+  const [learner] = requireNamedLearners(open.register, [name])
+  if (learner === undefined) throw internalError('a name without a learner')
+  return learner
 }
 
 export const atSeat = async <T>(
@@ -32,6 +38,9 @@ export type Done<T> =
   | { readonly learner: ClassMember; readonly result: T }
   | { readonly learner: ClassMember; readonly error: QuorateError }
 
+/** This callback gets each learner who is done, with the number of learners who are done and the number of all. */
+export type OnDone<T> = (done: Done<T>, count: number, total: number) => void
+
 /** Starting three controllers keeps two processors busy. More seats at once only make each start take longer. */
 export const atOnce = 3
 
@@ -45,7 +54,7 @@ export const forLearners = async <T>(
   work: ClassWork,
   learners: readonly ClassMember[],
   task: (seat: SeatOnMachine, learner: ClassMember) => Promise<T>,
-  onDone: (done: Done<T>) => void = () => undefined
+  onDone: OnDone<T> = () => undefined
 ): Promise<readonly Done<T>[]> => {
   const results = new Map<ClassMember, Done<T>>()
   const takeFrom = async (queue: ClassMember[]): Promise<void> => {
@@ -60,7 +69,7 @@ export const forLearners = async <T>(
         }
       )
       results.set(learner, done)
-      onDone(done)
+      onDone(done, results.size, learners.length)
     }
   }
   const queues = [...Map.groupBy(learners, ({ seat }) => getMachineKey(seat)).values()]

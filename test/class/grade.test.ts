@@ -6,11 +6,12 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { GradingPlace } from '../../src/class/copies/place.ts'
 import { moveLearners } from '../../src/class/exam/moves.ts'
 import { Notices } from '../../src/class/exam/notices.ts'
+import { withClass } from '../../src/class/open.ts'
 import { SeatOnMachine } from '../../src/class/seats/seat.ts'
 import { ServerPool } from '../../src/class/servers/server-pool.ts'
 import { OpenClass, requireClass } from '../../src/class/store.ts'
 import { shellTurn } from '../../src/class/work.ts'
-import { withClass } from '../../src/cli/commands/class/common.ts'
+import { toClassCall } from '../../src/cli/commands/class/common.ts'
 import { password } from '../../src/cli/commands/class/day.ts'
 import { run as grade } from '../../src/cli/commands/class/grade.ts'
 import { run as link } from '../../src/cli/commands/class/link.ts'
@@ -104,7 +105,7 @@ it('other commands work during a grade, leave its copy alone, and keep their cha
 
 it('a command that began before a grade ended keeps what the grade has noted', async () => {
   const { context, finish } = await beginGrade(['s1'])
-  await withClass(context, async ({ open }) => {
+  await withClass(toClassCall(context), async ({ open }) => {
     await finish()
     await open.changeLearner({ id: '22222222' }, () => ({ password: 'new' }))
   })
@@ -138,9 +139,10 @@ it('a command waits for a seat that is being copied', async () => {
 
 it('an exam waits for a grade, and blocks no command meanwhile', async () => {
   const { context, finish, untilWaiting } = await beginGrade(['s1'])
-  const switching = withClass(context, (work) =>
-    moveLearners(context, { ...work, notices: new Notices(work, String) }, 'midterm', async () => new Map())
-  )
+  const switching = withClass(toClassCall(context), (work) => {
+    const examWork = { ...work, notices: new Notices(work, String), closingText: '', onMoved: vi.fn() }
+    return moveLearners(examWork, 'midterm', async () => new Map())
+  })
   await untilWaiting()
   expect(await link(context, [], { room: true, revoke: true })).toBe(0)
   await finish()

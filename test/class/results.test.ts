@@ -17,8 +17,7 @@ import { listUngradedExams } from '../../src/class/remove.ts'
 import { addMissingResultReasons, dropUsualClassFindings, listRoster } from '../../src/class/results.ts'
 import { buildBriefing } from '../../src/class/seats/briefing.ts'
 import { getExamLock, locateFetchedHome, OpenClass, requireClass } from '../../src/class/store.ts'
-import type { CliContext } from '../../src/cli/context.ts'
-import { updateCourse } from '../../src/cli/course/class-course.ts'
+import { updateCourse } from '../../src/class/use-cases/update-course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { ComparedSubmission } from '../../src/grading/gradebook/compare.ts'
 import { buildGradebook } from '../../src/grading/gradebook/gradebook.ts'
@@ -83,12 +82,13 @@ describe('an exam that is stopped and not saved', () => {
 })
 
 it('a class takes no course that has lost an exam without a grade', async () => {
-  const { home, open, take } = await releasedClass()
+  const { open, take } = await releasedClass()
   await take({ savedAt: inMinutes(0) })
   const courseFolder = folderWith({})
   writeSmallCourse(courseFolder, 1)
-  const context = { home, messages: en, courseFolder, isCourseNamed: true } as CliContext
-  await expect(updateCourse(context, open)).rejects.toThrow('class-exam-dropped')
+  await expect(updateCourse({ courseFolder, isCourseNamed: true }, open, async () => true)).rejects.toThrow(
+    'class-exam-dropped'
+  )
 })
 
 it('a class takes a new course although its present course has a time zone that is refused today', async () => {
@@ -96,8 +96,7 @@ it('a class takes a new course although its present course has a time zone that 
   const [kept, courseFolder] = [join(home.folder, 'class', 'course'), folderWith({})]
   writeSmallCourse(courseFolder, 1)
   cpSync(folderWith({ 'course.yaml': 'extends: built-in\ngrading: { timeZone: CET }\n' }), kept, { recursive: true })
-  const context = { home, messages: en, courseFolder, isCourseNamed: true, remark: () => undefined }
-  expect(await updateCourse(context as unknown as CliContext, open)).toBe(true)
+  expect(await updateCourse({ courseFolder, isCourseNamed: true }, open, async () => true)).toBe(true)
   expect((await loadCourse(kept)).labs).toMatchObject([{ id: 'small' }])
 })
 

@@ -2,24 +2,32 @@
 
 import { QuorateError } from '../../base/errors.ts'
 import { pause } from '../../base/pause.ts'
-import { createMachineUpdater, loadRules, lockClassInTurn, runForLearners } from '../../cli/commands/class/common.ts'
-import type { CliContext } from '../../cli/context.ts'
 import { extendExam } from '../../course/grading/exam.ts'
 import type { Exam } from '../../course/schema/course.ts'
 import { findAllowance, isExcused } from '../../grading/gradebook/adjustments.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import { removeLeftCopies } from '../copies/place.ts'
+import { type CallWork, lockClassInTurn } from '../open.ts'
+import { loadRules } from '../rules.ts'
+import type { SeatOnMachine } from '../seats/seat.ts'
+import { createMachineUpdater } from '../servers/machine-preparer.ts'
 import type { ClassMember } from '../store.ts'
-import type { ClassWork, Done } from '../work.ts'
+import { type ClassWork, type Done, forLearners, type OnDone } from '../work.ts'
 import { readAttemptOrError } from './attempt.ts'
 import { isAtOtherSeat, moveToExamSeat, moveToOwnSeat } from './change-seat.ts'
 import { findWantedSeat, mayStillWork } from './clock.ts'
 import type { Notices } from './notices.ts'
 import { retryFailed } from './retry.ts'
 
-export interface ExamWork extends ClassWork {
-  readonly desksOnly?: boolean | undefined
+/** A learner has arrived at a seat, or first gets some minutes to finish the work on the own seat. */
+export type MoveResult = { readonly to: 'exam' | 'own' } | { readonly to: 'later'; readonly minutes: number }
+
+export interface ExamWork extends CallWork {
+  readonly isDeskOnly?: boolean | undefined
   readonly notices: Notices
+  /** This text tells a learner why the connection to the own desk ends. */
+  readonly closingText: string
+  readonly onMoved: OnDone<MoveResult>
 }
 
 /** The map gives the seat to which each learner has to go, by the learner's id. */
@@ -69,55 +77,49 @@ export const listDueMoves = async ({ open, notices }: ExamWork, moves: Moves): P
 
 /** @param plan is called when no other command changes the class */
 export const moveLearners = (
-  context: CliContext,
   work: ExamWork,
   exam: string,
   plan: () => Promise<Moves>
-): Promise<readonly Done<string>[]> =>
-  lockClassInTurn(context, async () => {
-    const { open } = work
-    const texts = context.messages.class.exam
+): Promise<readonly Done<MoveResult>[]> =>
+  lockClassInTurn(work, async () => {
+    const { open, isDeskOnly } = work
     await open.change({ exam })
     await removeLeftCopies(work)
     const moves = await plan()
-    const { adjustmentsOf } = await loadRules(context, work)
-    const prepare = [...moves.values()].includes('exam') ? await createMachineUpdater(context, work) : undefined
+    const { adjustmentsOf } = await loadRules(work)
+    const prepare = [...moves.values()].includes('exam') ? await createMachineUpdater(work) : undefined
     const learners = open.register.learners.filter(({ id }) => moves.has(id))
-    const isDeskOnly = work.desksOnly
-    return runForLearners(context, work, learners, async (seat, learner) => {
+    const move = async (seat: SeatOnMachine, learner: ClassMember): Promise<MoveResult> => {
       if (prepare === undefined || moves.get(learner.id) === 'own') {
         await moveToOwnSeat(work, learner, exam, { adjustments: adjustmentsOf(learner), isDeskOnly })
-        return texts.restored
+        return { to: 'own' }
       }
       const building = { ...(await prepare(seat, learner)), isDeskOnly }
       const closesAt = learner.seat.exam === undefined ? await work.notices.give(seat, learner) : undefined
-      if (closesAt !== undefined) return texts.noticeGiven(Math.ceil((closesAt - Date.now()) / 60_000))
-      await moveToExamSeat(work, learner, exam, building, texts.deskCloses)
-      return texts.ready
-    })
+      if (closesAt !== undefined) return { to: 'later', minutes: Math.ceil((closesAt - Date.now()) / 60_000) }
+      await moveToExamSeat(work, learner, exam, building, work.closingText)
+      return { to: 'exam' }
+    }
+    return forLearners(work, learners, move, work.onMoved)
   })
 
 /** Gives all learners their own seats back, and ends the exam. @returns a result for each learner of the class */
-export const bringAllBack = async (
-  context: CliContext,
-  work: ExamWork,
-  exam: string
-): Promise<readonly Done<string>[]> => {
+export const bringAllBack = async (work: ExamWork, exam: string): Promise<readonly Done<MoveResult>[]> => {
   const { open } = work
   const away = async (): Promise<Moves> =>
     new Map(
       open.register.learners.flatMap((learner) => (isAtOtherSeat(learner, undefined) ? [[learner.id, 'own']] : []))
     )
-  const moved = await moveLearners(context, work, exam, away)
+  const moved = await moveLearners(work, exam, away)
   await open.change({ exam: undefined })
   return open.register.learners.map(
-    (learner) => moved.find((done) => done.learner.id === learner.id) ?? { learner, result: '' }
+    (learner) => moved.find((done) => done.learner.id === learner.id) ?? { learner, result: { to: 'own' } }
   )
 }
 
 /** Keeps the learners at the seats where they belong, while the clocks go on. */
 export class SeatMover {
-  readonly #move: (plan: () => Promise<Moves>) => Promise<readonly Done<string>[]>
+  readonly #move: (plan: () => Promise<Moves>) => Promise<readonly Done<MoveResult>[]>
   readonly #listMoves: () => Promise<Moves>
   readonly #onError: (error: unknown) => void
   readonly #onGivenUp: (learners: readonly ClassMember[]) => void
@@ -129,19 +131,16 @@ export class SeatMover {
   #looking: Promise<void> | undefined
 
   constructor(
-    context: CliContext,
     work: ExamWork,
     exam: string,
     list: () => Promise<Moves>,
-    onError: (error: unknown) => void
+    onError: (error: unknown) => void,
+    onGivenUp: (learners: readonly ClassMember[]) => void
   ) {
-    this.#move = (plan) => moveLearners(context, work, exam, plan)
+    this.#move = (plan) => moveLearners(work, exam, plan)
     this.#listMoves = list
     this.#onError = onError
-    this.#onGivenUp = (learners) => {
-      const names = learners.map(({ student }) => student).join(', ')
-      context.remark(context.paint('bad', context.messages.class.exam.notReady({ names, exam })))
-    }
+    this.#onGivenUp = onGivenUp
   }
 
   get isBusy(): boolean {

@@ -68,7 +68,7 @@ const timeout = 5000
 /** A learner without the UI who types this many milliseconds after the last check may have got further. */
 const uncheckedTime = 60_000
 
-export class Room {
+export class Room implements Disposable {
   readonly #work: ClassWork
   /** The key of these two maps is the id of the seat. */
   readonly #channels = new Map<string, Channel>()
@@ -230,7 +230,7 @@ export class Room {
     await atSeat(this.#work, learner.seat, (seat) => seat.run(`rm -f ${deskHome.hand}`, { seconds: 10 }))
   }
 
-  close(): void {
-    for (const channel of this.#channels.values()) channel[Symbol.dispose]()
+  [Symbol.dispose](): void {
+    for (const channel of this.#channels.values()) channel.close()
   }
 }

@@ -10,7 +10,7 @@ export const makeRemoteTarget = ({ remote, member }: ServerMachine, project: str
 })
 
 /** The pool has all servers of a class. Each server is asked once for its machines, when a machine is needed. */
-export class ServerPool {
+export class ServerPool implements Disposable {
   readonly #register: ClassRegister
   readonly #machines = new Map<string, Promise<readonly ServerMachine[]>>()
   readonly #clients = new Map<string, LxdClient>()
@@ -53,7 +53,7 @@ export class ServerPool {
     return this.#clients.getOrInsertComputed(key, () => new LxdClient(target))
   }
 
-  close(): void {
-    for (const client of this.#clients.values()) client[Symbol.dispose]()
+  [Symbol.dispose](): void {
+    for (const client of this.#clients.values()) client.close()
   }
 }

@@ -35,10 +35,9 @@ export interface WebOptions {
   readonly onTerminal: (login: Login, isOpen: boolean) => void
 }
 
-export interface WebServer {
+export interface WebServer extends Disposable {
   readonly reloadLogins: () => Promise<void>
   readonly setCertificate: (certificate: Certificate) => void
-  readonly close: () => void
 }
 
 const assetTypes = { '/main.js': 'text/javascript', '/main.css': 'text/css' }
@@ -137,7 +136,7 @@ export const startWebServer = async (options: WebOptions): Promise<WebServer> =>
   return {
     reloadLogins: () => access.reload(),
     setCertificate: ({ certificate: cert, key }) => secure?.setSecureContext({ cert, key }),
-    close: () => {
+    [Symbol.dispose]: () => {
       for (const socket of sockets.clients) socket.terminate()
       server.close().closeAllConnections()
     }

@@ -58,7 +58,7 @@ const serve = async () => {
     }
   })
   onTestFinished(() => {
-    server.close()
+    server[Symbol.dispose]()
     rmSync(folder, { recursive: true })
   })
   const publish = async (changed: Parameters<typeof writeLogins>[1]) => {

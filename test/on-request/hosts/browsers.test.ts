@@ -84,7 +84,7 @@ describe.each(Object.entries(browsers))('the page in %s', (_name, open) => {
       onTerminal: () => undefined,
       openTerminal: (_login, options) => openRoom(desk, options)
     })
-    endings.push(server.close)
+    endings.push(server[Symbol.dispose])
     browser = await open(folder, env)
     endings.push(browser.close)
   })

@@ -29,8 +29,8 @@ const openServer = async () => {
   const withWork = async <T>(use: (work: ClassWork) => Promise<T>): Promise<T> => {
     const home = locateHome(instructor.environment)
     const open = new OpenClass(home, await requireClass(home))
-    const serverPool = new ServerPool(open.register)
-    return use({ open, serverPool, job }).finally(() => serverPool.close())
+    using serverPool = new ServerPool(open.register)
+    return await use({ open, serverPool, job })
   }
   return { ...instructor, withWork, end: () => instructor.remove().then(stopListening) }
 }
@@ -107,15 +107,13 @@ const startDesks = withWork(async (work) => {
 /** Asks the room as its screen does, while `measure` runs. */
 const inRoom = (measure: (work: ClassWork, look: () => Promise<unknown>) => Promise<number>) =>
   withWork(async (work) => {
-    const [room, course] = [new Room(work), await loadCourse(join(rootFolder, 'labs'))]
+    using room = new Room(work)
+    const course = await loadCourse(join(rootFolder, 'labs'))
     const look = () => room.look({ course, adjustmentsOf: () => [] })
     const running = (await look()).learners.filter(({ desk, lab }) => desk === 'running' && lab !== undefined)
     if (running.length !== desks) throw new Error(`${running.length} desks answer`)
-    const timer = setInterval(look, 5000)
-    return measure(work, look).finally(() => {
-      clearInterval(timer)
-      room.close()
-    })
+    using _timer = setInterval(look, 5000)
+    return await measure(work, look)
   })
 
 const row = (what: string, unit: Unit, run: () => Promise<number>, budget?: number): BenchRow => ({

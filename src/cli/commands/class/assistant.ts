@@ -2,10 +2,7 @@
 
 import { join } from 'node:path'
 import { callError } from '../../../base/errors.ts'
-import { readShortText } from '../../../base/files/read-text.ts'
-import { quoteShellWord } from '../../../base/text/shell-word.ts'
-import { parseSshKey } from '../../../class/ssh-key.ts'
-import { requireClass } from '../../../class/store.ts'
+import { buildAssistantLine } from '../../../class/use-cases/assistant.ts'
 import type { CommandHandler } from '../../context.ts'
 import { run as gradebook } from '../gradebook.ts'
 import { run as grade } from './grade.ts'
@@ -16,25 +13,8 @@ import { watchAs } from './watch.ts'
 
 /** Runs `quorate class assistant FILE`, which prints the line of `authorized_keys` for an assistant's public key. */
 export const add: CommandHandler<[string]> = async (context, path) => {
-  await requireClass(context.home)
-  const content = await readShortText(path, context.job.signal)
-  const { home, lab, locale } = context
-  const key = parseSshKey(content, path)
-  // Learners see the comment of the key when the assistant watches them.
-  const name = /^ +([\p{L}\p{N}][\p{L}\p{N} @._-]{0,29})/u.exec(content.split(key)[1] ?? '')?.[1]?.trim()
-  const words = [
-    'env',
-    `QUORATE_HOME=${home.folder}`,
-    process.execPath,
-    lab.program,
-    '--lang',
-    locale,
-    'class',
-    'assist',
-    ...(name === undefined ? [] : [name])
-  ]
-  const command = words.map(quoteShellWord).join(' ').replaceAll('"', '\\"')
-  const line = `restrict,pty,command="${command}" ${key} quorate-assistant`
+  const { home, lab, locale, job } = context
+  const line = await buildAssistantLine({ home, program: lab.program, locale }, path, job)
   if (context.json) context.printJson({ line })
   else context.print(line)
   context.remark(context.messages.class.assistant)
