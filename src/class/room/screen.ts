@@ -5,14 +5,14 @@ import * as z from 'zod'
 import { stripControl } from '../../base/text/control.ts'
 import type { Channel } from '../../engines/engine.ts'
 import { deskHome } from '../names.ts'
-import { buildSessionScript } from '../seats/session-script.ts'
+import { buildSessionCall, outdated } from '../seats/session-script.ts'
 
 const typingSchema = z.enum(['off', 'asked', 'allowed'])
 /** This state says whether the watcher can type. Only the learner's key press changes `asked` to `allowed`. */
 export type Typing = z.infer<typeof typingSchema>
 
 /** With `absent`, the learner has no session that can announce a watcher. With `taken`, somebody else watches. */
-export type NoScreen = 'absent' | 'taken' | 'silent'
+export type NoScreen = 'absent' | 'taken' | 'silent' | typeof outdated
 
 export interface DeskScreen {
   readonly columns: number
@@ -53,7 +53,7 @@ const headSchema = z.tuple([
 export const parseScreen = (answer: string): DeskScreen | NoScreen => {
   const [head = '', ...lines] = answer.split('\n')
   const { data } = headSchema.safeParse(head.split(' '))
-  if (data === undefined) return head === 'taken' ? head : 'absent'
+  if (data === undefined) return head === 'taken' || head === outdated ? head : 'absent'
   const [, columns, rows, x, y, hasCursor, hasApplicationKeys, isLoggedIn, typing] = data
   const cursor = hasCursor ? { x, y } : undefined
   const untrustedText = lines.slice(0, rows).join('\n')
@@ -70,14 +70,21 @@ export interface ScreenWatch {
   leave(): Promise<unknown>
 }
 
+/** These paths are inside the desk. */
+interface WatchPaths {
+  readonly typedFile?: string
+  readonly scriptFolder?: string
+}
+
 /** @param notices has the text of the last row of the learner's screen in each state */
 export const watchScreen = (
   channel: Pick<Channel, 'ask'>,
   notices: Readonly<Record<Typing, string>>,
-  typedFile = deskHome.watcherTyped
+  { typedFile = deskHome.watcherTyped, scriptFolder }: WatchPaths = {}
 ): ScreenWatch => {
   const watcher = randomBytes(8).toString('hex')
-  const run = (...args: readonly string[]) => channel.ask(buildSessionScript('watch', watcher, ...args), limits.answer)
+  const run = (...args: readonly string[]) =>
+    channel.ask(buildSessionCall('watch', [watcher, ...args], scriptFolder), limits.answer)
   // tmux reads # as the start of a style, and a last ; as the end of a command.
   const texts = typingSchema.options.map((state) =>
     stripControl(notices[state]).replaceAll('#', '##').replace(/;$/, '')

@@ -1,6 +1,7 @@
 // This module tells a desk the instructor's decisions and messages. The instructor's machine keeps them, too.
 
 import { readFile } from 'node:fs/promises'
+import { environmentError } from '../../base/errors.ts'
 import { stripControl } from '../../base/text/control.ts'
 import { findAllowance } from '../../grading/gradebook/adjustments.ts'
 import type { Adjustment } from '../../i18n/subjects/submission-finding.ts'
@@ -13,13 +14,16 @@ import { deskHome } from '../names.ts'
 import { type ClassMember, locateFetchedDesk, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
 import type { SeatOnMachine } from './seat.ts'
-import { buildSessionScript } from './session-script.ts'
+import { buildSessionCall, outdated } from './session-script.ts'
 
 type Desk = Pick<SeatOnMachine, 'run'>
 
-/** Shows a text in each of the learner's terminals. */
-export const tellTerminals = (desk: Desk, text: string): Promise<unknown> =>
-  desk.run(buildSessionScript('tell', deskHome.uiDrawing), { stdin: `${stripControl(text)}\n`, seconds: 30 })
+/** Shows a text in each of the learner's terminals. @throws environment error `class-desk-outdated` */
+export const tellTerminals = async (desk: Desk, text: string): Promise<void> => {
+  const call = buildSessionCall('tell', [deskHome.uiDrawing])
+  const printed = await desk.run(call, { stdin: `${stripControl(text)}\n`, seconds: 30 })
+  if (printed.trim() === outdated) throw environmentError('class-desk-outdated', {})
+}
 
 /** sshd names the terminal of a login in the title of its process. A desk also has a terminal for its console. */
 export const isLoggedIn = async (desk: Desk): Promise<boolean> =>

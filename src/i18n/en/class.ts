@@ -10,7 +10,8 @@ const makeRoom =
 const noScreen = {
   absent: (name: string) => `${name} is not logged in, or works in a shell outside the desk's tmux.`,
   taken: (name: string) => `Somebody else is watching ${name}. Only one person can do that at a time.`,
-  silent: (name: string) => `The desk of ${name} has stopped answering.`
+  silent: (name: string) => `The desk of ${name} has stopped answering.`,
+  outdated: (name: string) => `The desk of ${name} has another version of Quorate. Update it: quorate class add`
 }
 
 export const classes = {
@@ -418,6 +419,10 @@ export const classErrors = {
   'class-desk-stopped': (p: { name: string }) => ({
     message: `The desk of ${p.name} does not run.`,
     fix: `Start it: quorate class open ${p.name}`
+  }),
+  'class-desk-outdated': (_: object) => ({
+    message: 'The desk has another version of Quorate than this machine.',
+    fix: 'Update the desks: quorate class add'
   }),
   'class-no-screen': (p: { name: string; why: keyof typeof noScreen }) => ({
     message: noScreen[p.why](p.name),

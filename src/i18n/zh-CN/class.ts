@@ -9,7 +9,8 @@ const makeRoom =
 const noScreen: Messages['class']['watch']['noScreen'] = {
   absent: (name) => `${name} 没有登录，或者正在课桌的 tmux 之外的 shell 里操作。`,
   taken: (name) => `已经有人在观看 ${name}。同一时间只能有一个人观看。`,
-  silent: (name) => `${name} 的课桌不再应答。`
+  silent: (name) => `${name} 的课桌不再应答。`,
+  outdated: (name) => `${name} 的课桌上是另一个版本的 Quorate。更新它：quorate class add`
 }
 
 export const classes: Messages['class'] = {
@@ -357,6 +358,10 @@ export const classErrors = {
     fix: '用最近取回的进度新建一张：quorate class recover 学生'
   }),
   'class-desk-stopped': (p) => ({ message: `${p.name} 的课桌没有运行。`, fix: `启动它：quorate class open ${p.name}` }),
+  'class-desk-outdated': (_) => ({
+    message: '课桌上的 Quorate 与这台机器上的版本不同。',
+    fix: '更新课桌：quorate class add'
+  }),
   'class-no-screen': (p) => ({
     message: noScreen[p.why](p.name),
     fix: `请稍后再试，或者查看这名学生最近的命令：quorate class history ${p.name}`

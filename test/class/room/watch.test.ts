@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { execaSync } from 'execa'
 import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { startPiped } from '../../../src/base/programs/piped.ts'
 import { parseScreen, type ScreenWatch, watchScreen } from '../../../src/class/room/screen.ts'
-import { buildSessionScript } from '../../../src/class/seats/session-script.ts'
+import { tellTerminals } from '../../../src/class/seats/briefing.ts'
 import { openChannelOver } from '../../../src/engines/channel.ts'
 import type { Channel } from '../../../src/engines/engine.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
@@ -21,6 +21,8 @@ const messages = await loadMessages('en')
 const notices = messages.class.watch.notices('Ms #[Li]')
 const ctrlG = '\u0007'
 const patiently = { timeout: 30_000 }
+
+const scriptFolder = resolve('src/class/seats')
 
 /** The tmux of a desk on this machine, with its learner in a window of 80x24. */
 const openDesk = async (change = (settings: string): string => settings) => {
@@ -51,7 +53,8 @@ const openDesk = async (change = (settings: string): string => settings) => {
     type(learner, `\r${command}; echo end$((6 * 7))\r`)
     await shows(learner, 'end42')
   }
-  return { folder, learner, tmux, connect, run, watch: watchScreen(connect(), notices, join(folder, 'typed')) }
+  const watch = watchScreen(connect(), notices, { typedFile: join(folder, 'typed'), scriptFolder })
+  return { folder, learner, tmux, connect, run, watch }
 }
 
 const openView = (watch: ScreenWatch, size = { columns: 80, rows: 24 }) => {
@@ -227,13 +230,26 @@ describe('a desk', () => {
 })
 
 // The script writes to all terminals that it finds, so the test gives it only those of its own tmux.
+describe('a desk with the scripts of another release', needsLinux('tmux'), () => {
+  it.each([{}, { 'session.watch.sh': 'echo taken' }])('is not watched: %j', async (files) => {
+    const { connect } = await openDesk()
+    expect(await watchScreen(connect(), notices, { scriptFolder: folderWith(files) }).read()).toBe('outdated')
+  })
+
+  it('gets no message, and the instructor is told to update it', async () => {
+    const run = async (script: string) =>
+      execaSync('sh', ['-ec', script.replaceAll('/opt/quorate/current', folderWith({}))]).stdout
+    await expect(tellTerminals({ run }, 'five minutes')).rejects.toThrow('class-desk-outdated')
+  })
+})
+
 describe('a message to a learner', needsLinux('tmux'), () => {
   const tell = async ({ tmux, folder, connect }: Awaited<ReturnType<typeof openDesk>>, text: string) => {
     const terminals = tmux('list-clients', '-F', '#{client_tty} #{pane_tty}').stdout
-    const script = buildSessionScript('tell', join(folder, 'ui')).split('/dev/pts/[0-9]*')
+    const script = readFileSync(join(scriptFolder, 'session.tell.sh'), 'utf8').split('/dev/pts/[0-9]*')
     expect(script).toHaveLength(2)
     writeFileSync(join(folder, 'text'), text)
-    await connect().ask(`set -e; exec <${folder}/text\n${script.join(terminals)}`, {
+    await connect().ask(`set -e -- ${folder}/ui; exec <${folder}/text\n${script.join(terminals)}`, {
       milliseconds: 30_000,
       bytes: 1000
     })

@@ -28,6 +28,7 @@ export const watchLearner = (
     }
     // The notice stays until it ends by itself, so that the learner can read it.
     const screen = await watch.read()
+    if (screen === 'outdated') throw environmentError('class-desk-outdated', {})
     if (typeof screen === 'string') throw environmentError('class-no-screen', { name: student, why: screen })
     const rows = screen.untrustedText.split('\n').map((row) => stripControl(row).trimEnd())
     if (context.json) context.printJson({ student, rows })
