@@ -10,6 +10,7 @@ import {
   listDamagedAttempts,
   locateExamHome,
   readClassAttempt,
+  refuseExamsOnOwnSeats,
   waitUntilSaved,
   writeClassAttempt
 } from '../../src/class/exam/attempt.ts'
@@ -54,16 +55,30 @@ describe('an exam that an earlier release has saved', () => {
   })
 })
 
-describe('an exam that is stopped and not saved', () => {
-  it('keeps its learner in it after the others are done, and its seat from being opened', async () => {
+describe("an exam that an earlier release has begun on the learner's own seat", () => {
+  it.each([{}, { stoppedAt: inMinutes(-1) }])('keeps the seat from being opened or updated: %j', async (attempt) => {
     const { home, open, learner, take } = await releasedClass()
+    await take(attempt)
+    await expect(waitUntilSaved(home, learner, signal)).rejects.toThrow('class-exam-too-old')
+    await expect(refuseExamsOnOwnSeats(home, open.register.learners)).rejects.toThrow('class-exam-too-old')
+  })
+})
+
+describe('an exam that is stopped and not saved', () => {
+  const classInExam = async () => {
+    const { learner, ...rest } = await releasedClass()
+    return { ...rest, learner: { ...learner, seat: { ...learner.seat, exam: 'exam-2' } } }
+  }
+
+  it('keeps its learner in it after the others are done, and its seat from being opened', async () => {
+    const { home, open, learner, take } = await classInExam()
     await take({ stoppedAt: inMinutes(-1), seat: learner.seat })
     expect((await buildBriefing(open, learner, [])).exam).toBe('exam-2')
     await expect(waitUntilSaved(home, learner, signal)).rejects.toThrow('class-exam-unsaved')
   })
 
   it('is waited for while `class exam` saves it, unless that has failed', async () => {
-    const { home, learner, take } = await releasedClass()
+    const { home, learner, take } = await classInExam()
     await acquireLock(getExamLock(home), 'class exam')
     const stopped = { stoppedAt: inMinutes(-1), seat: learner.seat }
     await take(stopped)

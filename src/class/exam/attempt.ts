@@ -141,16 +141,29 @@ export const isAwaitingGrade = ({ savedAt, gradedAt, isRemoved }: ClassAttempt):
   savedAt !== undefined && gradedAt === undefined && !isRemoved
 
 /** Finds the attempt whose only state is on the controllers that a learner has now. */
-export const findUnsavedAttempt = async (home: Home, learner: ClassMember) =>
+const findUnsavedAttempt = async (home: Home, learner: ClassMember) =>
   (await listClassAttempts(home, learner)).find(
     (one) => !isSettled(one) && (one.seat === undefined || one.seat.id === learner.seat.id)
   )
+
+/**
+ * Earlier releases held exams on the learner's own seat, where a return to the homework would destroy an unsaved exam.
+ * @throws environment error `class-exam-too-old`
+ */
+export const refuseExamsOnOwnSeats = async (home: Home, learners: readonly ClassMember[]): Promise<void> => {
+  for (const learner of learners.filter(({ seat }) => seat.exam === undefined)) {
+    const unsaved = await findUnsavedAttempt(home, learner)
+    if (unsaved) throw environmentError('class-exam-too-old', { exam: unsaved.exam, name: learner.student })
+  }
+}
 
 /**
  * Waits while `class exam` saves the controllers. Work that would start the controllers calls this function first.
  * @throws environment error `class-exam-unsaved` if nothing saves the controllers, or the save has failed
  */
 export const waitUntilSaved = async (home: Home, learner: ClassMember, signal: AbortSignal): Promise<void> => {
+  // An exam on the learner's own seat is not saved by any command, so no wait would help.
+  if (learner.seat.exam === undefined) return refuseExamsOnOwnSeats(home, [learner])
   for (; ; await pause(500, signal)) {
     const isSaving = (await findHolder(getExamLock(home))) !== undefined
     const unsaved = await findUnsavedAttempt(home, learner)

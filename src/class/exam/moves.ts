@@ -56,8 +56,6 @@ export const listMoves = async (
   const moves = new Map<string, 'exam' | 'own'>()
   for (const { learner, attempt, situation } of states) {
     if (attempt instanceof QuorateError) continue
-    // An earlier release may have begun this exam on the learner's own seat, and the exam has to be saved there.
-    if (attempt !== undefined && attempt.stoppedAt === undefined && learner.seat.exam === undefined) continue
     const wanted = findWantedSeat(extendExam(exam, findAllowance(adjustmentsOf(learner))?.due), attempt, {
       ...situation,
       mustWait: isAnybodyAtWork && !learner.isReleased

@@ -7,7 +7,7 @@ import { nodeNames } from '../../base/topology.ts'
 import { removeInstance } from '../../engines/lxd/template.ts'
 import { findAttempts } from '../../progress/journal/attempts.ts'
 import { appendJournal, readAllLines } from '../../progress/journal/journal.ts'
-import { drillPoint, makeSittingKey, nameEndSnapshot } from '../../progress/snapshots/snapshot-names.ts'
+import { drillPoint, nameEndSnapshot } from '../../progress/snapshots/snapshot-names.ts'
 import type { Home } from '../../progress/store/home.ts'
 import { readManifest, type SavedSnapshot, writeManifest } from '../../progress/store/manifest.ts'
 import { withDesk } from '../acts.ts'
@@ -120,10 +120,7 @@ export const saveAttempt = async (
   if (manifest === undefined) return store(sitting, { ...attempt, isLost: true })
   const beforeDrill = await findBeforeDrill(sitting, kept)
   await writeManifest(kept, { ...manifest, snapshots: beforeDrill ? [beforeDrill] : [] })
-  // An earlier release may have stopped this exam with a snapshot.
-  const endKey = makeSittingKey(exam, countSittings(attempt))
-  const key = beforeDrill?.key ?? ((await seat.hasSnapshots(endKey)) ? endKey : undefined)
-  await inTurn(() => copyToClass(sitting, locateOriginal(seat, manifest, key)))
+  await inTurn(() => copyToClass(sitting, locateOriginal(seat, manifest, beforeDrill?.key)))
   const running = beforeDrill?.machines ?? attempt.running
   return store(sitting, { ...attempt, running, savedAt: new Date().toISOString() })
 }

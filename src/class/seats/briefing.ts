@@ -8,7 +8,7 @@ import type { Adjustment } from '../../i18n/subjects/submission-finding.ts'
 import { type Briefing, readMessages } from '../../progress/store/classroom.ts'
 import { writeJson } from '../../progress/store/files.ts'
 import type { Home } from '../../progress/store/home.ts'
-import { type ClassAttempt, findUnsavedAttempt, isSettled, readClassAttempt } from '../exam/attempt.ts'
+import { type ClassAttempt, isSettled, readClassAttempt } from '../exam/attempt.ts'
 import { computeOfferEnd, countSittings, findOffer } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
 import { type ClassMember, locateFetchedDesk, type OpenClass } from '../store.ts'
@@ -68,8 +68,7 @@ export const buildBriefing = async (
   const attempt = exam === undefined ? undefined : await readClassAttempt(home, learner, exam)
   return {
     student: learner.student,
-    // Earlier releases held exams on the learner's own seat. A return to the homework would destroy an unsaved exam.
-    exam: exam ?? (await findUnsavedAttempt(home, learner))?.exam,
+    exam,
     reopened: exam !== undefined && attempt !== undefined ? describeReopening(exam, attempt) : undefined,
     extraMinutes: Math.max(extraMinutes, attempt?.extraMinutes ?? 0),
     due: Object.fromEntries(due),

@@ -12,7 +12,7 @@ import { ensureSchedule, type ScheduleChange } from '../backup/scheduler.ts'
 import type { ClassCall } from '../call.ts'
 import { resizeSeats } from '../disks.ts'
 import { createCredentials, createId, enrolStudents } from '../enrol.ts'
-import { waitUntilSaved } from '../exam/attempt.ts'
+import { refuseExamsOnOwnSeats, waitUntilSaved } from '../exam/attempt.ts'
 import { adoptAttempts } from '../exam/save.ts'
 import { type LockedWork, withLockedClass } from '../open.ts'
 import { loadRules } from '../rules.ts'
@@ -181,6 +181,7 @@ export const addToClass = async (
   return withClassLock(call.home, call.command, async () => {
     const register = await (foundation ? foundClass(call, foundation, addition.disk) : requireClass(call.home))
     if (tokens.length + register.servers.length === 0) throw callError('class-no-server', {})
+    await refuseExamsOnOwnSeats(call.home, register.learners)
     const known = new Set(register.learners.map(({ student }) => toComparable(student)))
     const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
     if (roster !== undefined && newcomers.length > 0 && !(await listener.confirmNewcomers(newcomers))) return undefined

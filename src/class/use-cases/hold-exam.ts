@@ -21,7 +21,8 @@ import {
   isAwaitingGrade,
   listClassAttempts,
   locateExamHome,
-  readAttemptOrError
+  readAttemptOrError,
+  refuseExamsOnOwnSeats
 } from '../exam/attempt.ts'
 import { DeskService } from '../exam/desk-service.ts'
 import { getExamGradesFolder } from '../exam/grades.ts'
@@ -192,6 +193,7 @@ export const holdExam = async (
   const { rules, exam, disk } = holding
   const { exam: held, learners, disk: ownDisk } = work.open.register
   if (held !== undefined && held !== exam.id) throw callError('exam-other-held', { exam: held })
+  await refuseExamsOnOwnSeats(work.home, learners)
   // The clocks of an exam that has begun go on in any case.
   if (held === undefined) {
     const moves = await listMoves(work, exam, rules.adjustmentsOf)

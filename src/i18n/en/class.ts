@@ -555,6 +555,10 @@ export const classErrors = {
     message: `The desk of ${p.name} did not complete the rollback. ${p.detail}`.trim(),
     fix: `See the snapshots with quorate class restore ${p.name}. If you have updated Quorate, first run: quorate class add`
   }),
+  'class-exam-too-old': (p: { exam: string; name: string }) => ({
+    message: `An earlier version of Quorate has begun the exam ${p.exam} of ${p.name}, and has not saved it. This version cannot continue that exam.`,
+    fix: `Install that version again, and update only after this command has ended: quorate class exam ${p.exam}`
+  }),
   'class-exam-unsaved': (p: { exam: string; trouble?: string | undefined }) => ({
     message: `The exam ${p.exam} of this learner is not saved yet.${p.trouble ? ` ${p.trouble}` : ''}`,
     fix: `The controllers of the exam are kept. Run: quorate class exam ${p.exam}`

@@ -481,6 +481,10 @@ export const classErrors = {
     message: `${p.name} 的课桌没有完成回滚。${p.detail}`,
     fix: `用 quorate class restore ${p.name} 可以查看快照。如果你更新过 Quorate，请先运行：quorate class add`
   }),
+  'class-exam-too-old': (p) => ({
+    message: `${p.name} 的考试 ${p.exam} 是由较早版本的 Quorate 开始的，而且还没有保存。这个版本无法继续这场考试。`,
+    fix: `请重新安装那个版本，等这条命令结束后再更新：quorate class exam ${p.exam}`
+  }),
   'class-exam-unsaved': (p) => ({
     message: `这名学生的考试 ${p.exam} 还没有保存。${p.trouble ?? ''}`,
     fix: `考试用的控制节点仍然保留。请运行：quorate class exam ${p.exam}`
