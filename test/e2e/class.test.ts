@@ -227,7 +227,7 @@ describe('a learner of a class, with nothing but ssh', () => {
   it('takes an exam at a seat that has nothing of the homework, and is graded as it ran at the end, whatever happens then', async () => {
     const exam = `{ id: midterm, labs: [first], opens: ${inMinutes(-1)}, closes: ${inMinutes(60)}, minutes: 30 }`
     appendFileSync(join(instructor.course, 'course.yaml'), `grading: { exams: [${exam}] }\n`)
-    expect((await instructor.succeed('class', 'add')).stdout).not.toContain('class open')
+    expect((await instructor.succeed('class', 'add', '--yes')).stdout).not.toContain('class open')
     await desk('echo notes >/root/notes; quorate exec controller1 -- touch /root/notes')
     await desk.logIn(async ({ see }) => {
       await see(':~#')

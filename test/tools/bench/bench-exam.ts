@@ -33,7 +33,7 @@ const holdExam = async () => {
     const home = locateHome(instructor.environment)
     const closes = inMinutes(4)
     writeSmallCourse(instructor.course, 1, { opens, closes, minutes: 600 })
-    await instructor.succeed('class', 'add')
+    await instructor.succeed('class', 'add', '--yes')
     tell('saving')
     await holding.saw('Grading the exams')
     tell('grading')

@@ -39,10 +39,10 @@ const createListener = (context: CliContext): AdditionListener => {
       for (const line of formatTable(newcomers.map(({ student, name = '' }) => [`  ${student}`, name]))) remark(line)
       return !context.interactive || confirm(context, texts.buildQuestion)
     },
-    confirmCourse: async ({ memory, ...change }) => {
+    confirmCourse: ({ memory, ...change }) => {
       remark(texts.course.changes(change))
       if (memory !== undefined) remark(paint('warning', texts.course.moreMemory(memory)))
-      return !context.interactive || confirm(context, texts.course.question)
+      return confirm(context, texts.course.question)
     },
     onJoined: ({ addresses }) => remark(texts.joined(addresses.join(', '))),
     onResized: (before, disk) => remark(texts.resized({ before, disk })),
