@@ -116,7 +116,7 @@ describe('a watched learner', needsLinux('tmux'), () => {
 
   it('has one watcher at a time, and the next one needs a new consent', async () => {
     const { learner, watch, connect, tmux } = await openDesk()
-    const second = watchScreen(connect(), messages.class.watch.notices('Mr Wu'))
+    const second = watchScreen(connect(), messages.class.watch.notices('Mr Wu'), { scriptFolder })
     await watch.read()
     await watch.askToType()
     type(learner, ctrlG)
@@ -209,10 +209,10 @@ describe('a desk', () => {
   it("gets no answer from the watcher's terminal, and cannot take its keyboard", async () => {
     const scripts: string[] = []
     const ask: Channel['ask'] = async (script) => {
-      scripts.push(script.split('\n')[0] ?? '')
+      scripts.push(script.split('\n').find((line) => line.startsWith('set --')) ?? '')
       return { kind: 'output', text: `${head} allowed\n${sequences.join('')}\nstill text` }
     }
-    const view = openView(watchScreen({ ask }, notices))
+    const view = openView(watchScreen({ ask }, notices, { scriptFolder }))
     await view.see('still text')
     view.press('my password')
     view.press('q')
