@@ -164,10 +164,9 @@ export class Grader {
     const { open, serverPool } = work
     return serverPool.at(where, async (machine) => {
       // The learners of a machine arrive together, and share one answer.
-      const counting =
-        this.#placeCounts.get(machine) ?? this.#countPlaces(machine).finally(() => this.#placeCounts.delete(machine))
-      this.#placeCounts.set(machine, counting)
-      const places = await counting
+      const places = await this.#placeCounts.getOrInsertComputed(machine, () =>
+        this.#countPlaces(machine).finally(() => this.#placeCounts.delete(machine))
+      )
       return this.#turns.take(getMachineKey(where), places, async (turn) => {
         if (work.job.signal.aborted) throw new Interrupted()
         const place = new GradingPlace(work, machine, this.#fixedTurn ?? (turn < shellTurn ? turn : turn + 1))

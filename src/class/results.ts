@@ -34,10 +34,7 @@ const readPublicKeys = async (home: Home, learners: readonly ClassMember[]): Pro
 }
 
 /** Finds the removed class that wrote these files. A dispute after the term has to find the same gradebook. */
-const findEndedClass = async (
-  home: Home,
-  files: readonly ComparedSubmission[]
-): Promise<ClassRegister | undefined> => {
+const findEndedClass = async (home: Home, files: readonly ComparedSubmission[]): Promise<ClassRegister | undefined> => {
   for (const register of await readEndedClasses(home)) {
     const keys = await readPublicKeys(home, register.learners)
     if (files.some((file) => file.kind === 'graded' && keys.includes(file.regraded.fingerprints.key))) return register

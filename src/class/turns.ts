@@ -4,8 +4,10 @@ export class Turns {
 
   /** @param task gets a number below `atOnce` that no other running task of this machine has */
   async take<T>(machine: string, atOnce: number, task: (turn: number) => Promise<T>): Promise<T> {
-    const line = this.#lines.get(machine) ?? { free: Array.from({ length: atOnce }, (_, turn) => turn), waiting: [] }
-    this.#lines.set(machine, line)
+    const line = this.#lines.getOrInsertComputed(machine, () => ({
+      free: Array.from({ length: atOnce }, (_, turn) => turn),
+      waiting: []
+    }))
     const turn = line.free.shift() ?? (await new Promise<number>((resolve) => line.waiting.push(resolve)))
     try {
       return await task(turn)

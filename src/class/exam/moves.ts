@@ -85,7 +85,7 @@ export const moveLearners = (
     await removeLeftCopies(work)
     const moves = await plan()
     const { adjustmentsOf } = await loadRules(work)
-    const prepare = [...moves.values()].includes('exam') ? await createMachineUpdater(work) : undefined
+    const prepare = moves.values().some((seat) => seat === 'exam') ? await createMachineUpdater(work) : undefined
     const learners = open.register.learners.filter(({ id }) => moves.has(id))
     const move = async (seat: SeatOnMachine, learner: ClassMember): Promise<MoveResult> => {
       if (prepare === undefined || moves.get(learner.id) === 'own') {
@@ -162,7 +162,7 @@ export class SeatMover {
     if (this.isBusy) return
     this.#looking ??= this.#listMoves()
       .then((moves) => {
-        const isDue = [...moves].some(([id, seat]) => this.#failed.get(id) !== seat)
+        const isDue = moves.entries().some(([id, seat]) => this.#failed.get(id) !== seat)
         if (isDue && !this.#over.signal.aborted) this.begin()
       }, this.#onError)
       .finally(() => {

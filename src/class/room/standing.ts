@@ -110,7 +110,7 @@ export const summarizeLearner = (
     }
   }
   const green = [...states].findLast(([, { outcome }]) => outcome === 'pass')
-  const red = [...states].find(([, { outcome }]) => outcome === 'fail')
+  const red = states.entries().find(([, { outcome }]) => outcome === 'fail')
   const isPassed = run ? run.passedAt !== undefined : progress.state === 'passed'
   const isOpen = (task: string): boolean =>
     lab.checks.some(({ id, task: own }) => own === task && states.has(id) && states.get(id)?.outcome !== 'pass')

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { createReadStream, globSync } from 'node:fs'
-import { mkdtemp, rm, stat } from 'node:fs/promises'
+import { mkdtempDisposable, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { findNamedMirror } from '../../base/downloads.ts'
@@ -72,18 +72,14 @@ const send = async (
   [from, ...names]: readonly [folder: string, ...names: string[]],
   folder: string
 ): Promise<void> => {
-  const aside = await mkdtemp(join(cache, 'shipment-'))
-  try {
-    const file = join(aside, 'files.tar')
-    const options = ['--create', '--dereference', '--exclude=*.map', '--exclude=.git', '--mode=u=rwX,go=rX']
-    options.push(...onlyForAuthors.map((pattern) => `--exclude=./${pattern}`))
-    const packed = await runProgram('tar', [...options, '--file', file, '--directory', from, ...names])
-    if (packed.kind !== 'ended' || packed.exitCode !== 0)
-      throw environmentError('file-unreadable', { path: from, detail: 'stderr' in packed ? packed.stderr : 'tar' })
-    await to(`mkdir -p ${folder}; tar --extract --no-same-owner --directory ${folder}`, file)
-  } finally {
-    await rm(aside, { recursive: true, force: true })
-  }
+  await using aside = await mkdtempDisposable(join(cache, 'shipment-'))
+  const file = join(aside.path, 'files.tar')
+  const options = ['--create', '--dereference', '--exclude=*.map', '--exclude=.git', '--mode=u=rwX,go=rX']
+  options.push(...onlyForAuthors.map((pattern) => `--exclude=./${pattern}`))
+  const packed = await runProgram('tar', [...options, '--file', file, '--directory', from, ...names])
+  if (packed.kind !== 'ended' || packed.exitCode !== 0)
+    throw environmentError('file-unreadable', { path: from, detail: 'stderr' in packed ? packed.stderr : 'tar' })
+  await to(`mkdir -p ${folder}; tar --extract --no-same-owner --directory ${folder}`, file)
 }
 
 /** Finds a Node that is a single file. The Node of a distribution needs libraries which a desk does not have. */

@@ -17,17 +17,17 @@ const greetingLimit = 10_000
 /** Reads the certificate at an address. Nothing is sent, because the server is not trusted yet. */
 const certificateAt = async (address: string, signal: AbortSignal): Promise<string> => {
   const socket = tls.connect({ ...parseEndpoint(address), rejectUnauthorized: false })
-  try {
-    await once(socket, 'secureConnect', { signal })
-    return socket.getPeerX509Certificate()?.toString() ?? ''
-  } finally {
-    socket.on('error', () => undefined).destroy()
-  }
+  using cleanup = new DisposableStack()
+  cleanup.defer(() => socket.on('error', () => undefined).destroy())
+  await once(socket, 'secureConnect', { signal })
+  return socket.getPeerX509Certificate()?.toString() ?? ''
 }
 
 /** Finds the address that first shows the right certificate. @throws environment error `class-server-…` */
 const findAddress = async ({ fingerprint, addresses }: Omit<Token, 'text'>) => {
   const found = new AbortController()
+  using cleanup = new DisposableStack()
+  cleanup.defer(() => found.abort())
   const signal = AbortSignal.any([found.signal, AbortSignal.timeout(greetingLimit)])
   try {
     return await Promise.any(
@@ -43,8 +43,6 @@ const findAddress = async ({ fingerprint, addresses }: Omit<Token, 'text'>) => {
     if (codes.includes(otherCertificate)) throw environmentError('class-server-other', { server }, error)
     const detail = codes[0] === 'ABORT_ERR' ? 'ETIMEDOUT' : (codes[0] ?? '')
     throw environmentError('class-server-silent', { server, detail }, error)
-  } finally {
-    found.abort()
   }
 }
 

@@ -20,9 +20,7 @@ export class ServerPool implements Disposable {
   }
 
   machinesOf(server: Server): Promise<readonly ServerMachine[]> {
-    const machines = this.#machines.get(server.fingerprint) ?? fetchMachines(this.#register, server)
-    this.#machines.set(server.fingerprint, machines)
-    return machines
+    return this.#machines.getOrInsertComputed(server.fingerprint, () => fetchMachines(this.#register, server))
   }
 
   /** Drops the cached machines of a server, so that the server is asked again. */

@@ -14,10 +14,9 @@ const limits = { entries: 10_000, gibibytes: 8 }
 
 const maxNameLength = 1000
 
-export interface Archive {
+export interface Archive extends Disposable {
   /** Each file has a reader. The key is the archive's path, followed by the name of the entry. */
   readonly files: ReadonlyMap<string, () => Promise<FileContent>>
-  readonly close: () => void
 }
 
 /** Many programs write UTF-8 without setting the flag for it. */
@@ -62,7 +61,7 @@ export const openArchive = async (path: string): Promise<Archive> => {
   try {
     // With decoded names, one odd name would make the library refuse the whole archive.
     zip = await openPromise(path, { autoClose: false, decodeStrings: false })
-    return { files: await listFiles(path, zip), close }
+    return { files: await listFiles(path, zip), [Symbol.dispose]: close }
   } catch (error) {
     close()
     throw error instanceof QuorateError

@@ -18,15 +18,12 @@ export const withInputs = async <T>(
   use: (inputs: Inputs) => Promise<T>
 ): Promise<T> => {
   const archives = new Map<string, Archive>()
-  try {
-    const found = await listInputFiles(paths, others)
-    for (const path of found)
-      if (/\.zip$/i.test(path) && paths.includes(path)) archives.set(path, await openArchive(path))
-    const readers = new Map([...archives.values()].flatMap(({ files }) => [...files]))
-    const files = [...found.filter((path) => !archives.has(path)), ...readers.keys()]
-    if (files.length === 0) throw callError('submission-none', { paths: paths.join(', ') })
-    return await use({ files, read: async (file) => readers.get(file)?.() ?? readBounded(file) })
-  } finally {
-    for (const archive of archives.values()) archive.close()
-  }
+  using opened = new DisposableStack()
+  const found = await listInputFiles(paths, others)
+  for (const path of found)
+    if (/\.zip$/i.test(path) && paths.includes(path)) archives.set(path, opened.use(await openArchive(path)))
+  const readers = new Map([...archives.values()].flatMap(({ files }) => [...files]))
+  const files = [...found.filter((path) => !archives.has(path)), ...readers.keys()]
+  if (files.length === 0) throw callError('submission-none', { paths: paths.join(', ') })
+  return await use({ files, read: async (file) => readers.get(file)?.() ?? readBounded(file) })
 }

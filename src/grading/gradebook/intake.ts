@@ -72,6 +72,8 @@ export const readBounded = (path: string): FileContent => {
     const isLink = error instanceof Error && 'code' in error && error.code === 'ELOOP'
     return { code: 'refused', why: isLink ? 'not-a-file' : 'unreadable' }
   }
+  using cleanup = new DisposableStack()
+  cleanup.defer(() => closeSync(file))
   try {
     const stat = fstatSync(file)
     if (!stat.isFile()) return { code: 'refused', why: 'not-a-file' }
@@ -80,8 +82,6 @@ export const readBounded = (path: string): FileContent => {
     return buffer.subarray(0, readSync(file, buffer, 0, stat.size, 0))
   } catch {
     return { code: 'refused', why: 'unreadable' }
-  } finally {
-    closeSync(file)
   }
 }
 

@@ -50,28 +50,26 @@ export const gradeFilesInPool = async (
   let done = 0
   const work = async (): Promise<void> => {
     let worker: Worker | undefined
-    try {
-      for (let index = next++; index < files.length; index = next++) {
-        if (signal.aborted) throw new Interrupted()
-        const file = files[index] ?? ''
-        worker ??= await startWorker(pool, signal)
-        const content = await read(file)
-        const answer = await ask(worker, { file, content, edits: pool.edits }, signal)
-        if (answer === undefined) {
-          await worker.terminate()
-          worker = undefined
-        }
-        const result: SubmissionResult = (answer && share(answer)) ?? {
-          file,
-          kind: 'refused',
-          finding: { code: 'refused', why: 'too-costly' }
-        }
-        taken[index] = content instanceof Uint8Array ? { ...result, fileId: makeFileId(file, content) } : result
-        done += 1
-        onDone(done)
+    await using cleanup = new AsyncDisposableStack()
+    cleanup.defer(async () => void (await worker?.terminate()))
+    for (let index = next++; index < files.length; index = next++) {
+      if (signal.aborted) throw new Interrupted()
+      const file = files[index] ?? ''
+      worker ??= await startWorker(pool, signal)
+      const content = await read(file)
+      const answer = await ask(worker, { file, content, edits: pool.edits }, signal)
+      if (answer === undefined) {
+        await worker.terminate()
+        worker = undefined
       }
-    } finally {
-      await worker?.terminate()
+      const result: SubmissionResult = (answer && share(answer)) ?? {
+        file,
+        kind: 'refused',
+        finding: { code: 'refused', why: 'too-costly' }
+      }
+      taken[index] = content instanceof Uint8Array ? { ...result, fileId: makeFileId(file, content) } : result
+      done += 1
+      onDone(done)
     }
   }
   const workers = Math.min(files.length, availableParallelism(), files.length > maxFilesAtFullSpeed ? 1 : maxWorkers)
@@ -82,12 +80,7 @@ export const gradeFilesInPool = async (
 /** Keeps equal results of a check only once, because a class of 2,000 students has half a million results. */
 const shareCredits = (): ((taken: SubmissionResult) => SubmissionResult) => {
   const known = new Map<string, Credit>()
-  const shared = (credit: Credit): Credit => {
-    const key = JSON.stringify(credit)
-    const first = known.get(key)
-    if (first === undefined) known.set(key, credit)
-    return first ?? credit
-  }
+  const shared = (credit: Credit): Credit => known.getOrInsert(JSON.stringify(credit), credit)
   return (taken) => {
     if (taken.kind === 'refused') return taken
     const { regraded } = taken
@@ -130,7 +123,7 @@ const ask = async (worker: Worker, task: GradingTask, signal: AbortSignal): Prom
 /** Waits for the next message of a thread. Rejects if the thread fails or reaches the time limit. */
 const answerOf = async (worker: Worker, signal: AbortSignal): Promise<SubmissionResult | undefined> => {
   const over = new AbortController()
-  const timer = setTimeout(() => over.abort(), limit)
+  using _timer = setTimeout(() => over.abort(), limit)
   try {
     const [message]: (SubmissionResult | undefined)[] = await once(worker, 'message', {
       signal: AbortSignal.any([signal, over.signal])
@@ -138,7 +131,5 @@ const answerOf = async (worker: Worker, signal: AbortSignal): Promise<Submission
     return message
   } catch (error) {
     throw signal.aborted ? new Interrupted() : error
-  } finally {
-    clearTimeout(timer)
   }
 }

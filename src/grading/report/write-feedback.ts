@@ -55,12 +55,10 @@ const packPages = async (path: string, pages: Pages): Promise<void> => {
   zip.outputStream.pipe(packed)
   for (const [name, render] of pages)
     zip.addReadStreamLazy(name, { mode: constants.S_IFREG | privateFileMode }, (give) => {
-      Promise.resolve()
-        .then(render)
-        .then(
-          (page) => give(null, Readable.from(Buffer.from(page))),
-          (error: Error) => packed.destroy(error)
-        )
+      Promise.try(render).then(
+        (page) => give(null, Readable.from(Buffer.from(page))),
+        (error: Error) => packed.destroy(error)
+      )
     })
   zip.end()
   // Each chunk is copied, because a chunk of zlib or of Node's pool keeps a larger buffer alive.
