@@ -556,7 +556,7 @@ export const classErrors = {
     fix: `See the snapshots with quorate class restore ${p.name}. If you have updated Quorate, first run: quorate class add`
   }),
   'class-exam-too-old': (p: { exam: string; name: string }) => ({
-    message: `An earlier version of Quorate has begun the exam ${p.exam} of ${p.name}, and has not saved it. This version cannot continue that exam.`,
+    message: `Only the earlier version of Quorate that began the exam ${p.exam} of ${p.name} can end and save it.`,
     fix: `Install that version again, and update only after this command has ended: quorate class exam ${p.exam}`
   }),
   'class-exam-unsaved': (p: { exam: string; trouble?: string | undefined }) => ({
