@@ -192,15 +192,11 @@ export class OpenClass {
     return this.#inTurn(async () => {
       // An interrupted command still has to note what it has done.
       const waiting: Waiting = { signal: new AbortController().signal, onWait: () => undefined }
-      const lock = await acquireLockWhenFree(join(this.home.folder, 'class-record.lock'), 'class', waiting)
-      try {
-        const now = (await readClass(this.home)) ?? this.#register
-        this.#register = { ...now, ...(typeof changes === 'function' ? changes(now) : changes) }
-        await writeJson(getRegisterFile(this.home), this.#register)
-        await writeLogins(this.home, this.#register)
-      } finally {
-        await lock.release()
-      }
+      await using _lock = await acquireLockWhenFree(join(this.home.folder, 'class-record.lock'), 'class', waiting)
+      const now = (await readClass(this.home)) ?? this.#register
+      this.#register = { ...now, ...(typeof changes === 'function' ? changes(now) : changes) }
+      await writeJson(getRegisterFile(this.home), this.#register)
+      await writeLogins(this.home, this.#register)
     })
   }
 
@@ -219,12 +215,8 @@ export const withClassLock = async <T>(
   waiting?: Waiting
 ): Promise<T> => {
   const path = join(home.folder, 'class.lock')
-  const lock = await (waiting ? acquireLockWhenFree(path, command, waiting) : acquireLock(path, command))
-  try {
-    return await use(lock.release)
-  } finally {
-    await lock.release()
-  }
+  await using lock = await (waiting ? acquireLockWhenFree(path, command, waiting) : acquireLock(path, command))
+  return await use(lock.release)
 }
 
 /** Finds learners by id or by a unique name. No names mean all. @throws call error `class-learner-unknown` */

@@ -28,10 +28,10 @@ export const atSeat = async <T>(
   seat: Seat,
   work: (seat: SeatOnMachine) => Promise<T>
 ): Promise<T> => {
-  const lock = await lockSeat?.(seat)
-  return serverPool
-    .at(seat, (machine) => work(new SeatOnMachine(serverPool, machine, open.register, seat, job.signal)))
-    .finally(lock?.release)
+  await using _lock = await lockSeat?.(seat)
+  return await serverPool.at(seat, (machine) =>
+    work(new SeatOnMachine(serverPool, machine, open.register, seat, job.signal))
+  )
 }
 
 export type Done<T> =

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 // Loaded before the first window opens: how long that takes is no matter of how things look.
 import '../../src/tui/lab/lab-module.ts'
 import { openWindow, walk } from './tour.ts'
@@ -22,7 +22,9 @@ describe('every screen', () => {
     }
   })
 
-  it('has colours in what is typed, as soon as they are loaded', async () => {
+  it('has colours in what is typed', async () => {
+    // marked-terminal asks the real standard output whether it shows colours.
+    vi.stubEnv('FORCE_COLOR', '1')
     const window = await openWindow({ color: true, looks: { background: 'light' } })
     await window.shows('Three nodes')
     window.press(key.right)

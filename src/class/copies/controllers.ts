@@ -63,8 +63,8 @@ export const readRunning = async (seat: SeatOnMachine, home: Home, manifest: Tes
     const noted = seat.run(`cat ${deskHome.stopped}`, { seconds: 20, bytes: 100_000 })
     return noted.then((text) => machinesSchema.parse(JSON.parse(text))).catch(() => ({}))
   }
-  const controllers = await new ClassEngine(seat.target).controllers(getTestbedIdentity(manifest))
-  return withReaders({ home, manifest, controllers, slowness: maxSlowness }, async (readers) => {
+  using controllers = await new ClassEngine(seat.target).controllers(getTestbedIdentity(manifest))
+  return await withReaders({ home, manifest, controllers, slowness: maxSlowness }, async (readers) => {
     const vitals = await readers.vitals.readAll()
     const health = await readHealth(readers.facts, (node) => vitals.get(node)?.services ?? [])
     return Object.fromEntries(
@@ -73,7 +73,7 @@ export const readRunning = async (seat: SeatOnMachine, home: Home, manifest: Tes
         { machineId, hostName, services, health: health[node] }
       ])
     )
-  }).finally(() => controllers[Symbol.dispose]())
+  })
 }
 
 /**

@@ -246,34 +246,30 @@ export class GradingPlace {
     use: UseCopy<T>
   ): Promise<T> {
     await this.#serve(manifest, seed)
-    const controllers = await new ClassEngine(makeRemoteTarget(this.#machine, this.#names.project)).controllers(
+    using controllers = await new ClassEngine(makeRemoteTarget(this.#machine, this.#names.project)).controllers(
       getTestbedIdentity(manifest)
     )
-    try {
-      const testbed = {
-        home: this.home,
-        manifest,
-        controllers,
-        slowness: maxSlowness / 2,
-        host: createCopyHost((script) => translateErrors(() => this.#run(script)))
-      }
-      const onBooted = async (): Promise<void> => void (await this.#run(`rm -f ${deskHome.pending}`))
-      const stalls = new Set<string>()
-      // The virtual BMC has to work, too, if a service holds up the boot for ever.
-      const start = (): Promise<void> =>
-        bootAsItRan(
-          testbed,
-          running,
-          { signal: this.#work.job.signal, report: () => undefined },
-          { stopsOthers, onBooted, stalls }
-        ).then(onBooted)
-      await waitForAll(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
-      await start()
-      const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))
-      return await use({ ...testbed, slowness: Math.min(await readSlowness(testbed), maxSlowness) }, restore)
-    } finally {
-      controllers[Symbol.dispose]()
+    const testbed = {
+      home: this.home,
+      manifest,
+      controllers,
+      slowness: maxSlowness / 2,
+      host: createCopyHost((script) => translateErrors(() => this.#run(script)))
     }
+    const onBooted = async (): Promise<void> => void (await this.#run(`rm -f ${deskHome.pending}`))
+    const stalls = new Set<string>()
+    // The virtual BMC has to work, too, if a service holds up the boot for ever.
+    const start = (): Promise<void> =>
+      bootAsItRan(
+        testbed,
+        running,
+        { signal: this.#work.job.signal, report: () => undefined },
+        { stopsOthers, onBooted, stalls }
+      ).then(onBooted)
+    await waitForAll(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
+    await start()
+    const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))
+    return await use({ ...testbed, slowness: Math.min(await readSlowness(testbed), maxSlowness) }, restore)
   }
 
   /** Removes the place, except for the bridges, which the next place uses again. An interruption does not stop this. */

@@ -231,6 +231,6 @@ export class Room implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const channel of this.#channels.values()) channel.close()
+    for (const channel of this.#channels.values()) channel[Symbol.dispose]()
   }
 }

@@ -115,8 +115,8 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
   if ((!now.startsWith(before) && isJournal(before)) || !isJournal(now))
     throw environmentError('class-journal-lost', {})
   files.set(journal, now)
-  const lock = await waitForLock(join(copy.folder, 'fetch.lock'), 'class fetch')
-  await storeFetched(copy, files, before).finally(lock.release)
+  await using _lock = await waitForLock(join(copy.folder, 'fetch.lock'), 'class fetch')
+  await storeFetched(copy, files, before)
   return now !== before
 }
 

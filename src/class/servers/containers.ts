@@ -43,8 +43,8 @@ export const ensureOnAll = async (
   own: (member: string | undefined) => Promise<object>
 ): Promise<void> => {
   const on = async <T>(member: string | undefined, use: (client: LxdClient) => Promise<T>): Promise<T> => {
-    const client = new LxdClient({ remote: machine.remote, project: 'default', member })
-    return use(client).finally(() => client.close())
+    using client = new LxdClient({ remote: machine.remote, project: 'default', member })
+    return await use(client)
   }
   const found = await on(undefined, (client) => client.find(`${collection}/${wanted.name}`))
   if (isCreated(found)) return

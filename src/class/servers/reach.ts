@@ -98,12 +98,8 @@ export interface ServerMachine {
 type Credentials = Pick<ClassRegister, 'certificate' | 'key'>
 
 const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise<T>): Promise<T> => {
-  const client = new LxdClient({ remote, project: 'default' })
-  try {
-    return await runOnServer(remote.address, () => use(client))
-  } finally {
-    client[Symbol.dispose]()
-  }
+  using client = new LxdClient({ remote, project: 'default' })
+  return await runOnServer(remote.address, () => use(client))
 }
 
 /** Lists the machines of a server. @throws environment error `class-server-…` */

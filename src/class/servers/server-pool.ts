@@ -52,6 +52,6 @@ export class ServerPool implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const client of this.#clients.values()) client.close()
+    for (const client of this.#clients.values()) client[Symbol.dispose]()
   }
 }

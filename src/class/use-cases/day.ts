@@ -99,8 +99,8 @@ export const fetchSeats = (
 /** Fetches the progress of the running desks for the scheduler. @throws environment error `lab-busy` */
 export const backUpOnSchedule = async (work: CallWork): Promise<readonly Done<unknown>[]> => {
   // A server that hangs must not let the runs pile up.
-  const lock = await acquireLock(getBackupLock(work.home), work.command)
-  return fetchRunningDesks(work).finally(lock.release)
+  await using _lock = await acquireLock(getBackupLock(work.home), work.command)
+  return await fetchRunningDesks(work)
 }
 
 /** Gives learners new passwords, which are the results. */

@@ -45,24 +45,16 @@ export const checkOpenLab = (
       const [study, manifest] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireManifest(lab)])
       const labs = [study.current]
       if (isOfQuestions(study.current)) return void show({ study, report: undefined, solved: [] })
-      const open = {
-        home: lab.home,
-        manifest,
-        controllers: await (await lab.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
-      }
+      using controllers = await (await lab.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
+      const open = { home: lab.home, manifest, controllers }
       const solved = study.progress.get(study.current.id)?.solved ?? []
       const tasks = study.current.tasks.map(({ id }) => id).filter((id) => solved.includes(id))
-      const checker = openChecker(open, study, locale)
+      using checker = openChecker(open, study, locale)
       const differences = openDifferenceFinder(open, study)
-      try {
-        for (;;) {
-          const report = await differences.explain(await checker.check(labs, { settle: false, signal }))
-          if (!show({ study, report, solved: tasks })) return
-          await pause(checkPause, signal)
-        }
-      } finally {
-        checker.close()
-        open.controllers.close()
+      for (;;) {
+        const report = await differences.explain(await checker.check(labs, { settle: false, signal }))
+        if (!show({ study, report, solved: tasks })) return
+        await pause(checkPause, signal)
       }
     })
   })

@@ -29,8 +29,8 @@ export const withLearnerCopy = async <T>(work: CallWork, learner: ClassMember, r
   if (exam !== undefined && attempt === undefined)
     throw callError('class-exam-not-begun', { exam: exam.slice(0, 80), known: begun.join(', ') })
   const copier = new Grader(work, createSeatLocker(work), true, (_, error) => request.onTrouble(error), shellTurn)
-  const lock = await acquireLock(getShellLock(home), command)
-  return withClassLock(home, command, async (releaseClass) => {
+  await using _lock = await acquireLock(getShellLock(home), command)
+  return await withClassLock(home, command, async (releaseClass) => {
     await work.open.reload()
     request.onCopying()
     const use: Examine<T> = async (_, boot) => {
@@ -43,5 +43,5 @@ export const withLearnerCopy = async <T>(work: CallWork, learner: ClassMember, r
       await sendMessage(work.open, seat, learner, request.announcement)
       return copier.homework(seat, learner, readOpenWorkspace, use)
     })
-  }).finally(lock.release)
+  })
 }

@@ -13,8 +13,6 @@ export const withScreenWatch = (
 ): Promise<void> =>
   atSeat(work, learner.seat, async (seat) => {
     await requireRunningDesk(seat, learner)
-    const channel = openChannelOver(await seat.startSession(['sh']))
-    using cleanup = new DisposableStack()
-    cleanup.defer(() => channel.close())
+    using channel = openChannelOver(await seat.startSession(['sh']))
     await use(watchScreen(channel, notices))
   })

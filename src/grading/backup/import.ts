@@ -9,7 +9,7 @@ import { environmentError } from '../../base/errors.ts'
 import { refuseDuringDrill } from '../../progress/store/drill.ts'
 import { getSparePath, readJson, removeFile, writeJson } from '../../progress/store/files.ts'
 import type { Home } from '../../progress/store/home.ts'
-import { acquireLock, acquireUiLock, type Lock, waitForLock } from '../../progress/store/lock.ts'
+import { acquireLock, acquireUiLock, waitForLock } from '../../progress/store/lock.ts'
 import { readManifest } from '../../progress/store/manifest.ts'
 import {
   getHomeFileName,
@@ -53,16 +53,11 @@ export const previewImport = async (home: Home, files: ProgressFiles): Promise<I
 }
 
 const withLocks = async <T>(home: Home, command: string, work: () => Promise<T>): Promise<T> => {
-  const locks: Lock[] = []
-  try {
-    locks.push(await acquireLock(home.lock, command))
-    // An open UI would go on with the values that it has read.
-    locks.push(await acquireUiLock(home.uiLock, command))
-    locks.push(await waitForLock(home.journalLock, command))
-    return await work()
-  } finally {
-    for (const lock of locks) await lock.release()
-  }
+  await using _ofTestbed = await acquireLock(home.lock, command)
+  // An open UI would go on with the values that it has read.
+  await using _ofUi = await acquireUiLock(home.uiLock, command)
+  await using _ofJournal = await waitForLock(home.journalLock, command)
+  return await work()
 }
 
 const applyChange = async (home: Home): Promise<void> => {

@@ -39,30 +39,20 @@ export interface FactOptions {
 }
 
 const checkOnce = async (testbed: Testbed, { study, labs, locale, job }: FactOptions): Promise<CheckedFacts> => {
-  const reader = new FactsReader(testbed.controllers, getSlowness(testbed))
-  const checker = openChecker(testbed, study, locale)
+  using reader = new FactsReader(testbed.controllers, getSlowness(testbed))
+  using checker = openChecker(testbed, study, locale)
   let looks: Submission['looks'] = []
   const onProbeRun = (probeRun: RecordedProbeRun): void => {
     looks = addProbeRun(looks, probeRun)
   }
-  try {
-    job.report({ step: 'run-checks' })
-    onProbeRun((await reader.probe({ facts: machineFacts, toExplain: [] })).recorded)
-    const checked = await checker.check(labs, { settle: true, ...job, onProbeRun })
-    await requireRunning(testbed, checked)
-    const report = await takeSecondLook(
-      testbed,
-      study,
-      labs,
-      await openDifferenceFinder(testbed, study).explain(checked)
-    )
-    const probes = listProbes(listFactsToGrade(labs))
-    const files = await forEachNode(async (node) => [...(await fetchConfiguration(testbed.controllers, node, probes))])
-    return { report, looks, files }
-  } finally {
-    reader[Symbol.dispose]()
-    checker[Symbol.dispose]()
-  }
+  job.report({ step: 'run-checks' })
+  onProbeRun((await reader.probe({ facts: machineFacts, toExplain: [] })).recorded)
+  const checked = await checker.check(labs, { settle: true, ...job, onProbeRun })
+  await requireRunning(testbed, checked)
+  const report = await takeSecondLook(testbed, study, labs, await openDifferenceFinder(testbed, study).explain(checked))
+  const probes = listProbes(listFactsToGrade(labs))
+  const files = await forEachNode(async (node) => [...(await fetchConfiguration(testbed.controllers, node, probes))])
+  return { report, looks, files }
 }
 
 /** The cluster gets this many milliseconds before the next try. It needs longer after a failure of the lab host. */

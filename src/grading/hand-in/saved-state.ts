@@ -145,28 +145,24 @@ export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T
       throw error
     }
   }
-  const lock = await acquireLock(home.gradeLock, 'grade')
-  try {
-    const savesAnew = begun !== undefined && begun.graded === undefined
-    if (savesAnew) await writeHandIn(home, begun)
-    if (begun) tour.onBegun?.()
-    const testbed = savesAnew ? await deleteInterrupted(open, job) : open
-    // A workspace that is not graded may be left in any state.
-    const isGraded = stops.some(({ study }) => study.workspace.id === workspace)
-    const result = await withRollback(
-      testbed,
-      job,
-      work,
-      onRollbackError,
-      isGraded ? undefined : () => saveLeftPoint(testbed, job)
+  await using _lock = await acquireLock(home.gradeLock, 'grade')
+  const savesAnew = begun !== undefined && begun.graded === undefined
+  if (savesAnew) await writeHandIn(home, begun)
+  if (begun) tour.onBegun?.()
+  const testbed = savesAnew ? await deleteInterrupted(open, job) : open
+  // A workspace that is not graded may be left in any state.
+  const isGraded = stops.some(({ study }) => study.workspace.id === workspace)
+  const result = await withRollback(
+    testbed,
+    job,
+    work,
+    onRollbackError,
+    isGraded ? undefined : () => saveLeftPoint(testbed, job)
+  )
+  // If the rollback has failed, the next hand-in deletes these snapshots.
+  if (begun?.graded && (await readPending(home)) === undefined)
+    await deleteInterrupted(await reloadManifest(open), job).catch((error: unknown) =>
+      onRollbackError(toQuorateError(error, home.folder))
     )
-    // If the rollback has failed, the next hand-in deletes these snapshots.
-    if (begun?.graded && (await readPending(home)) === undefined)
-      await deleteInterrupted(await reloadManifest(open), job).catch((error: unknown) =>
-        onRollbackError(toQuorateError(error, home.folder))
-      )
-    return result
-  } finally {
-    await lock.release()
-  }
+  return result
 }

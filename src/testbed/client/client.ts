@@ -46,7 +46,7 @@ export const createOperations = (
 export const attemptOperation = async (operation: Operation, slowness: number): Promise<string | undefined> => {
   const limit = timeOut * slowness
   const late = Promise.withResolvers<string>()
-  using _timer = setTimeout(() => {
+  const timer = setTimeout(() => {
     late.resolve(`no answer within ${(limit / 1000).toFixed(1)} s`)
     operation.drop()
   }, limit)
@@ -54,7 +54,11 @@ export const attemptOperation = async (operation: Operation, slowness: number): 
     () => undefined,
     (error: unknown) => stripControl(getMessage(error)).replaceAll('\n', ' ')
   )
-  return await Promise.race([late.promise, performed])
+  try {
+    return await Promise.race([late.promise, performed])
+  } finally {
+    clearTimeout(timer)
+  }
 }
 
 /** A request says nothing if the client stood still during it, unless it also waited long without an answer. */
@@ -99,6 +103,10 @@ export const runClient = async (
     operation.drop()
     operation.end?.()
   }
-  using _clock = setInterval(now, heartbeat)
-  await Promise.all([...operations].map(([name, operation]) => repeat(name, operation)))
+  const clock = setInterval(now, heartbeat)
+  try {
+    await Promise.all([...operations].map(([name, operation]) => repeat(name, operation)))
+  } finally {
+    clearInterval(clock)
+  }
 }

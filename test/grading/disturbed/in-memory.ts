@@ -43,7 +43,8 @@ vi.mock('../../../src/progress/store/lock.ts', () => ({
     path.endsWith('process.lock') || world.locks.has(path) ? { pid: world.helper } : undefined,
   acquireLock: async (path: string) => {
     world.locks.add(path)
-    return { release: async () => world.locks.delete(path) }
+    const release = async () => void world.locks.delete(path)
+    return { release, [Symbol.asyncDispose]: release }
   }
 }))
 vi.mock('../../../src/testbed/host-services/host-services.ts', () => ({

@@ -134,7 +134,7 @@ vi.mock(import('../../../src/progress/store/progress-files.ts'), async (real) =>
     }
   }
 })
-vi.mock('../../../src/testbed/machines/addresses.ts', () => ({ claimPrefix: async () => ({ release() {} }) }))
+vi.mock('../../../src/testbed/machines/addresses.ts', () => ({ claimPrefix: async () => ({ [Symbol.dispose]() {} }) }))
 vi.mock('../../../src/testbed/machines/notices.ts', () => ({
   listFirewallNotices: async () => [],
   listPortNotices: async () => [],
@@ -144,7 +144,8 @@ vi.mock('../../../src/progress/store/lock.ts', () => {
   const acquire = async (path: string) => {
     assert(!memory.locks.has(path), 'a command takes a lock twice')
     memory.locks.add(path)
-    return { release: async () => memory.locks.delete(path) }
+    const release = async () => void memory.locks.delete(path)
+    return { release, [Symbol.asyncDispose]: release }
   }
   return {
     findHolder: async (path: string) => (memory.locks.has(path) ? { pid: 1 } : undefined),

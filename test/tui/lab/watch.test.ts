@@ -199,7 +199,7 @@ describe('a trigger', () => {
 describe('access to the machines', () => {
   it('is opened once for all who ask, and again after it was dropped', async () => {
     const close = vi.fn(async () => undefined)
-    const open = vi.fn(async () => ({ close }) as unknown as TestbedConnection)
+    const open = vi.fn(async () => ({ [Symbol.asyncDispose]: close }) as unknown as TestbedConnection)
     const access = createAccess(open)
     expect(await access.get()).toBe(await access.get())
     await access.drop()
