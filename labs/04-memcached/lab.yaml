@@ -9,6 +9,8 @@ summary:
     when one of them fails.
   zh-CN: 把三台互相独立的 memcached 服务器变成 API 服务共用的一份缓存，再数一数失去其中一台会丢掉多少键。
 minutes: 95
+# The solution of rabbitmq edits /etc/nova/nova.conf, too.
+solvedAlone: true
 tools: [python3-oslo.cache]
 points: 32
 

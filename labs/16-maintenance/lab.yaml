@@ -11,6 +11,8 @@ summary:
 minutes: 115
 needs: [keystone]
 needsExperiments: true
+# The solution restarts the services of the other labs.
+solvedAlone: true
 points: 28
 
 tasks:

@@ -3,6 +3,7 @@ import type { ProofPart } from '../../i18n/subjects/proofs.ts'
 import { findSnapshot, untouched } from '../../progress/snapshots/snapshot-names.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
 import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../../testbed/snapshots/snapshots.ts'
+import { solveSideBySide } from '../../testbed/solving/side-by-side.ts'
 import { applySolution } from '../../testbed/solving/solve.ts'
 import { type ProofContext, passesChecks } from './observe.ts'
 import { hashValue } from './recording/digests.ts'
@@ -69,15 +70,18 @@ export class Checkpoints {
     await this.#restore(await this.#nameOf(nearest))
     const missing = solved.filter((lab) => !nearest.includes(lab))
     const began = performance.now()
-    for (const [at, lab] of missing.entries()) {
-      const onTask = (name: string): void => this.#onPart(lab, { kind: 'solve', name })
-      await applySolution(this.#open, lab, study.values, job, { onTask })
-      const later = missing.slice(at + 1)
-      // With the point before the last lab, a change of that lab's solution does not build the other labs again.
-      if (later.length > (this.#context.records ? 1 : 0)) continue
+    // With the point before the last lab, a change of that lab's solution does not build the other labs again.
+    const groups = this.#context.records ? [missing.slice(0, -1), missing.slice(-1)] : [missing]
+    let reached = nearest
+    for (const group of groups.filter((labs) => labs.length > 0)) {
+      await solveSideBySide(group, (lab, turns) => {
+        const onTask = (name: string): void => this.#onPart(lab, { kind: 'solve', name })
+        return applySolution(this.#open, lab, study.values, job, { onTask, turns })
+      })
       // A snapshot directly after the solution can lack a new queue, which RabbitMQ has not written to its disk yet.
-      await passesChecks(this.contextFor(lab), lab)
-      await this.save(solved.filter((other) => !later.includes(other)))
+      for (const lab of group) await passesChecks(this.contextFor(lab), lab)
+      reached = solved.filter((lab) => reached.includes(lab) || group.includes(lab))
+      await this.save(reached)
     }
     this.buildingMs += performance.now() - began
     return missing.length === 0

@@ -101,6 +101,12 @@ export const labSchema = z.strictObject({
     .describe(
       'The lab has a workspace of its own, which starts with only the reference solutions of the labs that it needs'
     ),
+  solvedAlone: z
+    .literal(true)
+    .optional()
+    .describe(
+      'No other lab is solved at the same time, because this solution disturbs other labs, or edits their files'
+    ),
   defects: z
     .strictObject({
       seed: z.string().describe('Decides which are drawn. With a variable in it, learners get different defects'),

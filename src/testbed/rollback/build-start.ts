@@ -15,6 +15,7 @@ import { hasTimedOut, judgeLabsWithRetry, type Scan, scanWork } from '../checkin
 import { withReaders } from '../snapshots/readiness.ts'
 import { providePackages } from '../solving/packages.ts'
 import { makeDefects } from '../solving/plant.ts'
+import { solveSideBySide, type Turns } from '../solving/side-by-side.ts'
 import { type OnSolve, solveForLearner } from '../solving/solve.ts'
 import type { ChangePlan } from './plan.ts'
 import { waitUntilGreen } from './until-green.ts'
@@ -40,10 +41,14 @@ export const solveTasks = (
   { lab, tasks, earned }: Solving,
   job: Job,
   onSolve: OnSolve,
-  only?: readonly string[]
+  options: {
+    readonly only?: readonly string[] | undefined
+    readonly turns?: Turns | undefined
+    readonly hasTools?: boolean
+  } = {}
 ): Promise<readonly string[]> =>
   solveForLearner(open, lab, study.values, job, {
-    only,
+    ...options,
     own: {
       tasks: lab.tasks.flatMap(({ id }) => (tasks.includes(id) ? [] : id)),
       earned,
@@ -80,8 +85,10 @@ const solveRequired = async (
   job: Job,
   onSolve: OnSolve
 ): Promise<void> => {
+  // Only a lab with work in it can be harmed, and the harm can be judged only while no other solution runs.
+  const begunCount = plan.required.findLastIndex(({ id }) => study.timeline.present.labs[id] !== undefined) + 1
   let hasSolved = false
-  for (const lab of plan.required) {
+  const solve = async (lab: CourseLab, turns?: Turns): Promise<void> => {
     const work = study.timeline.present.labs[lab.id]
     const missing = listMissingTasks(lab, work)
     const lostTasks = async (): Promise<readonly string[]> => {
@@ -95,11 +102,13 @@ const solveRequired = async (
       work !== undefined &&
       (missing.length > 0 || (await waitUntilGreen(open, study, [lab], job)).length > 0)
     const tasks: readonly string[] = [...missing, ...(isHarmed ? await lostTasks() : [])]
-    if (tasks.length === 0) continue
+    if (tasks.length === 0) return
     const earned = [...findEarnedTasks(study.journal, lab), ...tasks.filter((task) => !missing.includes(task))]
-    await solveTasks(open, study, { lab, tasks, earned }, job, onSolve)
+    await solveTasks(open, study, { lab, tasks, earned }, job, onSolve, { turns, hasTools: begunCount === 0 })
     hasSolved = true
   }
+  for (const lab of plan.required.slice(0, begunCount)) await solve(lab)
+  await solveSideBySide(plan.required.slice(begunCount), solve)
 }
 
 /**

@@ -1,6 +1,6 @@
 // This module is the second half of `solve`. It applies the solution, and finds out whether the solution has worked.
 
-import { QuorateError } from '../../base/errors.ts'
+import type { QuorateError } from '../../base/errors.ts'
 import type { Job } from '../../base/job.ts'
 import type { Judgement } from '../../checks/judge/evaluate.ts'
 import { type CourseLab, listFactChecks } from '../../course/course.ts'
@@ -8,6 +8,7 @@ import type { FactCheck } from '../../course/schema/check.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
 import type { Study } from '../../progress/study/study.ts'
 import { scanWork } from '../checking/scan.ts'
+import { isScriptError } from '../solving/side-by-side.ts'
 import type { OnSolve } from '../solving/solve.ts'
 import { solveTasks } from './build-start.ts'
 import { allPass, waitForChecks } from './until-green.ts'
@@ -38,9 +39,6 @@ const judgeSolution = (judgements: readonly Judgement[], task: string | undefine
   return checks.length === 0 ? { kind: 'waiting' } : { kind: 'failed', checks }
 }
 
-const isOfScript = (error: unknown): error is QuorateError =>
-  error instanceof QuorateError && ['script-failed', 'script-too-slow'].includes(error.code)
-
 /**
  * Solves tasks, and waits until the lab passes or its checks have had their time.
  * @param others labs that have passed before. A solution restarts their services, so they get the same time
@@ -59,10 +57,10 @@ export const solveLab = async (
     onSolve(lab, id)
   }
   try {
-    await solveTasks(open, study, solving, job, onTask, task === undefined ? undefined : solving.tasks)
+    await solveTasks(open, study, solving, job, onTask, { only: task === undefined ? undefined : solving.tasks })
   } catch (error) {
     const last = begun.pop()
-    if (last === undefined || !isOfScript(error)) throw error
+    if (last === undefined || !isScriptError(error)) throw error
     await scanWork(open, study.course.folder)
     return { solved: begun, end: { kind: 'stopped', task: last, error } }
   }

@@ -1,4 +1,7 @@
+import { basename, join } from 'node:path'
+import { readText } from '../../base/files/read-text.ts'
 import type { Job } from '../../base/job.ts'
+import { rootFolder } from '../../base/root.ts'
 import { nodeNames } from '../../base/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { listSolutionScripts } from '../../course/scripts.ts'
@@ -9,7 +12,8 @@ import { noteSolution } from '../explaining/command-log.ts'
 import { ensureRebuilt } from '../snapshots/rebuild.ts'
 import { providePackages } from './packages.ts'
 import { makeDefects } from './plant.ts'
-import { runScript, runText } from './run-script.ts'
+import { runText } from './run-script.ts'
+import { noTurns, type Turns } from './side-by-side.ts'
 
 /** This callback shows progress before a task of a lab is solved. */
 export type OnSolve = (lab: CourseLab, task: string) => void
@@ -17,23 +21,38 @@ export type OnSolve = (lab: CourseLab, task: string) => void
 /** This callback runs before each task, which waits for it. With the result `false`, the task is left out. */
 export type OnTask = (task: string) => unknown
 
+const shareAptFile = join(rootFolder, 'src/testbed/solving/share-apt.bash')
+
+/** Runs a script on all controllers, perhaps beside the scripts of other labs. */
+const runInTurn = (
+  open: Testbed,
+  turns: Turns,
+  { name, text }: { readonly name: string; readonly text: string },
+  values: Values,
+  { signal }: Job
+): Promise<void> =>
+  turns.runScript(async (isShared) =>
+    runText(open, name, isShared ? `${await readText(shareAptFile)}${text}` : text, nodeNames, values, signal)
+  )
+
 /** Applies the reference solution of a lab, or a route. @returns the tasks done */
 export const applySolution = async (
   open: Testbed,
   lab: CourseLab,
   values: Values,
   job: Job,
-  options: { readonly route?: string; readonly onTask?: OnTask } = {}
+  options: { readonly route?: string; readonly onTask?: OnTask; readonly turns?: Turns } = {}
 ): Promise<readonly string[]> => {
+  const { turns = noTurns } = options
   const scripts = await listSolutionScripts(lab, options.route)
-  await providePackages(open, lab, job)
+  if (lab.packages.length > 0) await turns.runAlone(() => providePackages(open, lab, job))
   await makeDefects(open, lab, values, job)
   const done: string[] = []
   for (const { task, file } of scripts) {
     if ((await options.onTask?.(task)) === false) continue
     const node = lab.tasks.find(({ id }) => id === task)?.rebuilds
     if (node !== undefined) await ensureRebuilt(open, node, job)
-    await runScript(open, file, nodeNames, values, job.signal)
+    await runInTurn(open, turns, { name: basename(file), text: await readText(file) }, values, job)
     await noteSolution(open, { lab: lab.id, task })
     done.push(task)
   }
@@ -61,18 +80,28 @@ export const solveForLearner = async (
   {
     only,
     own,
-    onTask
-  }: { readonly only?: readonly string[] | undefined; readonly own?: OwnWork; readonly onTask: (task: string) => void }
+    onTask,
+    turns = noTurns,
+    hasTools = false
+  }: {
+    readonly only?: readonly string[] | undefined
+    readonly own?: OwnWork
+    readonly onTask: (task: string) => void
+    readonly turns?: Turns | undefined
+    /** Only reference solutions have run on the controllers, and they have installed their tools. */
+    readonly hasTools?: boolean
+  }
 ): Promise<readonly string[]> => {
   // The learner may have done a task, or an earlier lab, without these tools.
-  if (own !== undefined && lab.tools !== undefined) {
-    await providePackages(open, lab, job)
+  if (own !== undefined && !hasTools && lab.tools !== undefined) {
+    if (lab.packages.length > 0) await turns.runAlone(() => providePackages(open, lab, job))
     job.report({ step: 'install-packages' })
     const install = `apt-get update -qq && apt-get install -y -qq ${lab.tools.join(' ')}`
-    await runText(open, 'apt-get install', install, nodeNames, values, job.signal)
+    await runInTurn(open, turns, { name: 'apt-get install', text: install }, values, job)
   }
   let hasChanged = false
   return applySolution(open, lab, values, job, {
+    turns,
     onTask: async (id) => {
       if (only?.includes(id) === false) return false
       const isOwn = own?.tasks.includes(id)
