@@ -49,7 +49,15 @@ export type SavedSnapshot = z.infer<typeof snapshotSchema>
 
 const workspaceId = z.string().regex(workspaceIdPattern)
 
-export const manifestSchema = z.object({
+const solvedStartSchema = z.object({
+  stamps: z.array(z.string()),
+  isOfChallenge: z.boolean(),
+  snapshot: snapshotSchema
+})
+/** Only reference solutions have run in this snapshot. Each stamp stands for one step of its build. */
+export type SolvedStart = z.infer<typeof solvedStartSchema>
+
+const storedManifestSchema = z.object({
   /** `upgradeHome` turns version 1 into version 2. */
   version: z.literal([1, 2]),
   id: z.string().regex(/^[0-9a-f]{8}$/),
@@ -74,11 +82,19 @@ export const manifestSchema = z.object({
   dropped: z.array(z.string()).optional(),
   /** Only version 1 has this key, with the snapshots from before a running exam or challenge. */
   homework: z.array(snapshotSchema).optional(),
-  /** The last repair began from this solved lab. `digest` covers the values and scripts that made the snapshot. */
+  /** New workspaces begin from these snapshots. The oldest comes first. */
+  solvedStarts: z.array(solvedStartSchema).optional(),
+  /** Up to version 0.13.0, this key had the only solved start. Its digest is no stamp, so that start is never used. */
   solvedForRepairs: z.object({ digest: z.string(), snapshot: snapshotSchema }).optional()
 })
+
+export const manifestSchema = storedManifestSchema.transform(({ solvedForRepairs: old, ...manifest }) =>
+  old
+    ? { ...manifest, solvedStarts: [{ stamps: [old.digest], isOfChallenge: true, snapshot: old.snapshot }] }
+    : manifest
+)
 /** The manifest is the content of `lab.json`. */
-export type TestbedManifest = z.infer<typeof manifestSchema>
+export type TestbedManifest = Omit<z.infer<typeof storedManifestSchema>, 'solvedForRepairs'>
 
 export const readManifest = (home: Home): Promise<TestbedManifest | undefined> =>
   readWithSpare(home.manifest, manifestSchema, 'accept')

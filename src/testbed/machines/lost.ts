@@ -59,7 +59,7 @@ export const noteOwner = async ({ home, connect }: EngineAccess): Promise<void> 
     slowness: 1,
     snapshots: manifest.snapshots.slice(0, 1).map(withoutDetails),
     parked: manifest.parked.map(({ id, snapshots }) => ({ id, snapshots: snapshots.map(withoutDetails) })),
-    solvedForRepairs: undefined
+    solvedStarts: undefined
   }
   const note: z.input<typeof noteSchema> = { user, home: home.folder, seed, record: lasting }
   await (await connect(manifest.engine)).notes?.write(manifest.id, JSON.stringify(note)).catch(ignoreTrouble)

@@ -6,7 +6,12 @@ import { findChallengeRun } from '../../progress/journal/challenges.ts'
 import type { JournalLine } from '../../progress/journal/journal-line.ts'
 import { buildTimeline, isOfHomework, type Milestone } from '../../progress/snapshots/timeline.ts'
 import { noWork } from '../../progress/store/contents.ts'
-import { listWorkspaces, type SavedSnapshot, type TestbedManifest } from '../../progress/store/manifest.ts'
+import {
+  listWorkspaces,
+  type SavedSnapshot,
+  type SolvedStart,
+  type TestbedManifest
+} from '../../progress/store/manifest.ts'
 import { courseWorkspace, parseWorkspaceId } from '../../progress/store/workspace-id.ts'
 import { dropSnapshots, dropWorkspace } from './parking.ts'
 
@@ -38,17 +43,25 @@ const listFinished = (snapshots: SavedSnapshot[], lines: readonly JournalLine[])
   })
 }
 
-/** Drops the passed challenges, the solved state for repairs, and the finished snapshots of each workspace. */
-export const dropFinishedSnapshots = (manifest: TestbedManifest, lines: readonly JournalLine[]): TestbedManifest => {
-  const { solvedForRepairs: solved, dropped = [] } = manifest
-  return listWorkspaces(manifest).reduce<TestbedManifest>(
+/** Takes solved starts out of the manifest. Without a list, it takes all of them. */
+export const dropSolvedStarts = (
+  manifest: TestbedManifest,
+  starts: readonly SolvedStart[] = manifest.solvedStarts ?? []
+): TestbedManifest => {
+  const keys = starts.map(({ snapshot }) => snapshot.key)
+  const solvedStarts = manifest.solvedStarts?.filter(({ snapshot }) => !keys.includes(snapshot.key))
+  return { ...manifest, solvedStarts, dropped: [...(manifest.dropped ?? []), ...keys] }
+}
+
+/** Drops the passed challenges, and the finished snapshots of each workspace. */
+export const dropFinishedSnapshots = (manifest: TestbedManifest, lines: readonly JournalLine[]): TestbedManifest =>
+  listWorkspaces(manifest).reduce<TestbedManifest>(
     (smaller, { id, snapshots }) =>
       ![manifest.workspace, manifest.returnTo].includes(id) && findChallengeRun(lines, id)?.passedAt
         ? dropWorkspace(smaller, id)
         : dropSnapshots(smaller, id, listFinished(snapshots, listLinesOfWorkspace(id, lines))),
-    { ...manifest, solvedForRepairs: undefined, dropped: solved ? [...dropped, solved.snapshot.key] : dropped }
+    manifest
   )
-}
 
 /** Returns the name by which a learner knows a workspace: `course`, `power`, `galera.build` or `midterm`. */
 export const nameWorkspace = (id: string, lines: readonly JournalLine[]): string => {

@@ -21,7 +21,7 @@ import { clearPending, type Pending, writePending } from '../../progress/store/p
 import { saveManifest, type Testbed } from '../../progress/store/testbed.ts'
 import { waitFor } from '../../progress/store/wait.ts'
 import { describeMachines, type KnownMachine, readWhenStarted, waitUntilAnswering, withReaders } from './readiness.ts'
-import { dropFinishedSnapshots, listDeletableSnapshots } from './room.ts'
+import { dropFinishedSnapshots, dropSolvedStarts, listDeletableSnapshots } from './room.ts'
 import { type MissingServices, waitForServices } from './wait-for-services.ts'
 import { isFailedBoot, startControllers } from './waits.ts'
 
@@ -55,16 +55,21 @@ export const deleteDroppedSnapshots = async (testbed: Testbed): Promise<Testbed>
 /** btrfs needs up to this many milliseconds to show the space of a deleted snapshot as free. */
 const freeingTime = 40_000
 
-/** Drops the finished snapshots, if there is no room for another snapshot. */
-const makeRoom = async (testbed: Testbed, job: Job): Promise<Testbed> => {
-  const hasRoom = async (): Promise<true | undefined> => (await hasRoomForSnapshot(testbed)) || undefined
-  if (await hasRoom()) return testbed
-  const manifest = dropFinishedSnapshots(testbed.manifest, await readAllLines(testbed.home))
-  if (!manifest.dropped?.length) return testbed
-  job.report({ step: 'delete-snapshot' })
-  const smaller = await deleteDroppedSnapshots(await saveManifest(testbed, manifest))
-  await waitFor(hasRoom, { limit: freeingTime, interval: 1000, signal: job.signal })
-  return smaller
+/** If there is no room for another snapshot, this drops the solved starts, and then the finished snapshots. */
+const makeRoom = async (open: Testbed, job: Job): Promise<Testbed> => {
+  const hasRoom = async (): Promise<true | undefined> => (await hasRoomForSnapshot(open)) || undefined
+  const dropFinished = async (manifest: TestbedManifest): Promise<TestbedManifest> =>
+    dropFinishedSnapshots(manifest, await readAllLines(open.home))
+  let testbed = open
+  for (const drop of [dropSolvedStarts, dropFinished]) {
+    if (await hasRoom()) break
+    const manifest = await drop(testbed.manifest)
+    if (!manifest.dropped?.length) continue
+    job.report({ step: 'delete-snapshot' })
+    testbed = await deleteDroppedSnapshots(await saveManifest(testbed, manifest))
+    await waitFor(hasRoom, { limit: freeingTime, interval: 1000, signal: job.signal })
+  }
+  return testbed
 }
 
 export interface SaveOptions extends Pick<SavedSnapshot, 'lab' | 'holds' | 'before'> {

@@ -21,7 +21,7 @@ import type { TestbedContext } from '../machines/session.ts'
 import { providePackages } from '../solving/packages.ts'
 import { makeDefects } from '../solving/plant.ts'
 import type { OnSolve } from '../solving/solve.ts'
-import { prepareControllers, waitUntilLabs } from './prepare.ts'
+import { reachSolvedStart } from './prepare.ts'
 import { createWorkspace, resumeWorkspace, withSwitch } from './switch.ts'
 
 /** Lists the labs that a standalone lab starts with. @throws call errors if their solutions are withheld now */
@@ -36,10 +36,9 @@ const createForLab = (open: Testbed, study: Study, lab: CourseLab, job: Job, onS
   const solved = listSolvedNeeds(study, lab)
   const values = drawValues(study.whole.course.file.variables, study.seed, buildTopology(study.prefix))
   const prepare = async (empty: Testbed): Promise<Testbed> => {
-    const ready = await prepareControllers(empty, { solved, labs: [], values, onSolve }, job)
-    job.report({ step: 'wait-for-checks' })
-    if (solved.length > 0 && !(await waitUntilLabs('right', ready, solved, values, job)))
-      throw environmentError('workspace-not-ready', { lab: lab.id })
+    const goal = { checked: solved, breaksNext: lab.defects !== undefined }
+    const ready = await reachSolvedStart(empty, { solved, labs: [], values, onSolve }, goal, job)
+    if (ready === undefined) throw environmentError('workspace-not-ready', { lab: lab.id })
     await providePackages(ready, lab, job)
     await makeDefects(ready, lab, values, job)
     await appendJournal(open.home, { event: 'went-to', lab: lab.id })

@@ -1,6 +1,7 @@
 // This module builds the state in which the work in a new workspace begins.
 
 import { join } from 'node:path'
+import { QuorateError } from '../../base/errors.ts'
 import { readText } from '../../base/files/read-text.ts'
 import type { Job } from '../../base/job.ts'
 import { nodeNames } from '../../base/topology.ts'
@@ -9,7 +10,8 @@ import { type CourseLab, listPackageSets } from '../../course/course.ts'
 import { listFolderNames } from '../../course/load/files.ts'
 import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { findPristine } from '../../progress/snapshots/snapshot-names.ts'
-import { getSlowness, type Testbed } from '../../progress/store/testbed.ts'
+import type { SolvedStart } from '../../progress/store/manifest.ts'
+import { getSlowness, reloadManifest, type Testbed } from '../../progress/store/testbed.ts'
 import { waitFor } from '../../progress/store/wait.ts'
 import { judgeLabsOnce } from '../checking/scan.ts'
 import { estimateCrowding } from '../inspect/longer-limits.ts'
@@ -18,11 +20,16 @@ import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
 import { providePackages } from '../solving/packages.ts'
 import { makeDefects } from '../solving/plant.ts'
 import { runText } from '../solving/run-script.ts'
+import { isScriptError, solveSideBySide } from '../solving/side-by-side.ts'
 import { applySolution, type OnSolve } from '../solving/solve.ts'
-
-/** Asks the engine for a snapshot that the manifest does not list. A moved or rebuilt seat may have lost it. */
-export const hasSnapshotKey = async ({ controllers }: Testbed, key: string): Promise<boolean> =>
-  (await Promise.all(nodeNames.map((node) => controllers.snapshots.keys(node)))).every((keys) => keys.includes(key))
+import {
+  findLongestStart,
+  forgetStarts,
+  keepSolvedStart,
+  type StartContents,
+  type StartStamps,
+  stampStart
+} from './solved-starts.ts'
 
 /** The image omits the documentation of packages. Without a lesson, some services have no other manual. */
 const keepManuals = "echo 'path-include=/usr/share/doc/*' > /etc/dpkg/dpkg.cfg.d/quorate-manuals"
@@ -45,24 +52,24 @@ export const provideSupplies = async (
     await runText(open, suppliesFolder, ['set -e', ...(await Promise.all(commands))].join('\n'), nodeNames, {}, signal)
 }
 
-export interface Start {
-  /** These labs get their reference solution. */
-  readonly solved: readonly CourseLab[]
-  /** The learner works on these labs. */
-  readonly labs: readonly CourseLab[]
-  readonly values: Values
+export interface Start extends StartContents {
   readonly onSolve: OnSolve
 }
 
-/** Brings the controllers from any state to the state in which the work begins. */
-export const prepareControllers = async (
+/** Restores a kept start, or else the untouched controllers, and does the steps that are missing there. */
+const buildFrom = async (
   open: Testbed,
-  { solved, labs, values, onSolve }: Start,
+  base: SolvedStart | undefined,
+  { labs, values, onSolve }: Start,
+  stamps: StartStamps,
   job: Job
 ): Promise<Testbed> => {
-  const fresh = requireAllServices(await restoreSnapshot(open, findPristine(open.manifest), job))
-  if (labs.some(({ challenge }) => challenge)) await runText(fresh, 'manuals', keepManuals, nodeNames, {}, job.signal)
-  for (const lab of solved) await applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task) })
+  const fresh = requireAllServices(await restoreSnapshot(open, base?.snapshot ?? findPristine(open.manifest), job))
+  if (stamps.isOfChallenge) await runText(fresh, 'manuals', keepManuals, nodeNames, {}, job.signal)
+  const missing = [...stamps.ofSolved].flatMap(([lab, stamp]) => (base?.stamps.includes(stamp) ? [] : lab))
+  await solveSideBySide(missing, (lab, turns) =>
+    applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task), turns })
+  )
   for (const lab of labs) {
     // A sheet may point to the manual in an optional package.
     for (const set of lab.challenge ? listPackageSets(lab) : [lab]) await providePackages(fresh, set, job)
@@ -70,6 +77,42 @@ export const prepareControllers = async (
     await makeDefects(fresh, lab, values, job)
   }
   return fresh
+}
+
+/** Brings the controllers from any state to a start whose values no other workspace will have. */
+export const prepareControllers = async (open: Testbed, start: Start, job: Job): Promise<Testbed> =>
+  buildFrom(open, undefined, start, await stampStart(start), job)
+
+/**
+ * Brings the controllers from any state to a start, and keeps that start for later workspaces with the same values.
+ * @param checked these labs have to pass there
+ * @param breaksNext is true if the caller makes mistakes next
+ * @returns undefined if the labs do not pass
+ */
+export const reachSolvedStart = async (
+  open: Testbed,
+  start: Start,
+  { checked, breaksNext }: { readonly checked: readonly CourseLab[]; readonly breaksNext: boolean },
+  job: Job
+): Promise<Testbed | undefined> => {
+  const stamps = await stampStart(start)
+  const base = await findLongestStart(open, stamps)
+  // The next try must not begin with a snapshot that may be the cause of a failure.
+  const forgetBase = async (): Promise<undefined> => {
+    if (base) await forgetStarts(await reloadManifest(open), [base])
+  }
+  const built = await buildFrom(open, base, start, stamps, job).catch(async (error: unknown) => {
+    if (isScriptError(error) || (error instanceof QuorateError && error.code === 'services-not-back'))
+      await forgetBase()
+    throw error
+  })
+  if (start.solved.length === 0) return built
+  job.report({ step: 'wait-for-checks' })
+  if (!(await waitUntilLabs('right', built, checked, start.values, job))) return forgetBase()
+  if (base?.stamps.length === stamps.all.length) return built
+  const kept = await keepSolvedStart(built, stamps, job)
+  // Galera may lose its majority if a mistake stops a node directly after the snapshot has frozen all three.
+  return !breaksNext || (await waitUntilLabs('right', kept, checked, start.values, job)) ? kept : undefined
 }
 
 /** The checks may take this many milliseconds to follow a change on a fast machine. */

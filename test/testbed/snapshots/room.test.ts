@@ -3,7 +3,7 @@ import { mapNodes } from '../../../src/base/topology.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { JournalLine } from '../../../src/progress/journal/journal-line.ts'
 import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../../src/progress/store/manifest.ts'
-import { dropFinishedSnapshots, listDeletableSnapshots } from '../../../src/testbed/snapshots/room.ts'
+import { dropFinishedSnapshots, dropSolvedStarts, listDeletableSnapshots } from '../../../src/testbed/snapshots/room.ts'
 
 const machines = mapNodes((hostName) => ({ machineId: '', hostName, services: [], health: {} }))
 
@@ -48,14 +48,18 @@ const manifest: TestbedManifest = {
     passed,
     { id: 'lab/power', snapshots: [snapshot('power/start'), snapshot('workspace/left', [], 'power-left')] }
   ],
-  solvedForRepairs: { digest: '', snapshot: snapshot('challenge/solved') }
+  solvedStarts: [{ stamps: ['a'], isOfChallenge: true, snapshot: snapshot('challenge/solved') }]
 }
 
 describe('when room runs short', () => {
   const smaller = dropFinishedSnapshots(manifest, lines)
 
+  it('the solved starts can go without any snapshot of the learner', () => {
+    expect(dropSolvedStarts(manifest)).toEqual({ ...manifest, solvedStarts: [], dropped: ['challenge/solved'] })
+  })
+
   it('what is finished goes', () => {
-    const finished = ['cache/start', 'challenge/solved', 'passed-left', 'passed-start', 'undo/1', 'undo/2']
+    const finished = ['cache/start', 'passed-left', 'passed-start', 'undo/1', 'undo/2']
     expect(smaller.dropped?.toSorted()).toEqual(finished)
   })
 

@@ -53,7 +53,7 @@ describe.each([
     const { old, manifest } = await upgraded(name)
     const keys = (snapshots: readonly { key: string }[]) => new Set(snapshots.map(({ key }) => key))
     expect(keys(listAllSnapshots(manifest))).toEqual(keys([...old.snapshots, ...(old.homework ?? [])]))
-    expect(manifest.solvedForRepairs).toEqual(old.solvedForRepairs)
+    expect(manifest.solvedStarts).toEqual(old.solvedStarts)
   })
 
   it('has the points of its lab and of its passed build, on the desk and in the room', async () => {

@@ -47,7 +47,7 @@ export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME
       controllers[Symbol.dispose]()
     )
     // An earlier test may have left the solved lab of a repair, which is in no list.
-    const known = [...listAllSnapshots(manifest), manifest.solvedForRepairs?.snapshot ?? []].flat()
+    const known = [...listAllSnapshots(manifest), (manifest.solvedStarts ?? []).map(({ snapshot }) => snapshot)].flat()
     expect(keys.map((own) => own.toSorted())).toEqual(
       nodeNames.map(() => [...new Set(known.map(({ key }) => key))].sort())
     )
