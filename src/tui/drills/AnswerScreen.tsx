@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react'
 import { listAnswerChoices } from '../../checks/drills/choices.ts'
-import { wrapParagraph } from '../../checks/drills/text/review.ts'
+import { wrapParagraph } from '../../checks/drills/text/recording-rows.ts'
 import { describeDrillAnswer, listQuestionNames } from '../../checks/drills/text/sentences.ts'
 import type { DrillAnswer } from '../../checks/outages/log.ts'
 import type { Timeline } from '../../checks/outages/timeline.ts'

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { wrapParagraph } from '../../checks/drills/text/review.ts'
+import { wrapParagraph } from '../../checks/drills/text/recording-rows.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { describeStanding } from '../../progress/drills/standing.ts'
 import { fitExactly, measureWidth } from '../../render/terminal/cells.ts'

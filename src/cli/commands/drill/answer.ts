@@ -1,5 +1,5 @@
 import { type NodeName, nodeNames } from '../../../base/topology.ts'
-import { layOutAnswers, wrapParagraph } from '../../../checks/drills/text/review.ts'
+import { layOutAnswers, wrapParagraph } from '../../../checks/drills/text/recording-rows.ts'
 import type { DrillAnswer } from '../../../checks/outages/log.ts'
 import { type Drill, listOfferedCauses } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'

@@ -1,5 +1,5 @@
 import { scaleBudget } from '../../../checks/drills/score.ts'
-import { wrapParagraph } from '../../../checks/drills/text/review.ts'
+import { wrapParagraph } from '../../../checks/drills/text/recording-rows.ts'
 import { describeLiveDrill, listFailingTracks } from '../../../checks/drills/text/sentences.ts'
 import { getLiveTitle, introduceIncident } from '../../../checks/drills/text/shift.ts'
 import { layOutLatest } from '../../../checks/drills/text/timeline.ts'

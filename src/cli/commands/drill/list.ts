@@ -1,4 +1,4 @@
-import { wrapParagraph } from '../../../checks/drills/text/review.ts'
+import { wrapParagraph } from '../../../checks/drills/text/recording-rows.ts'
 import { describeStanding } from '../../../progress/drills/standing.ts'
 import { requireDrills } from '../../../progress/study/study.ts'
 import { readOverview } from '../../../testbed/drills/overview.ts'

@@ -1,6 +1,6 @@
 import type { Measurement } from '../../../checks/drills/recording.ts'
 import { servedFor } from '../../../checks/drills/score.ts'
-import { layOutRecording, wrapParagraph } from '../../../checks/drills/text/review.ts'
+import { layOutRecording, wrapParagraph } from '../../../checks/drills/text/recording-rows.ts'
 import { describeRecording } from '../../../checks/drills/text/sentences.ts'
 import { findFirstNotice, getCountedSpan, isServed, measureOutage } from '../../../checks/outages/outage.ts'
 import { requireDrillItem } from '../../../course/drills/drills.ts'
