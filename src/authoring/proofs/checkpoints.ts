@@ -79,7 +79,8 @@ export class Checkpoints {
         return applySolution(this.#open, lab, study.values, job, { onTask, turns })
       })
       // A snapshot directly after the solution can lack a new queue, which RabbitMQ has not written to its disk yet.
-      for (const lab of group) await passesChecks(this.contextFor(lab), lab)
+      const needed = group.flatMap((lab) => listNeededLabs(study.course, lab))
+      for (const lab of group.filter((last) => !needed.includes(last))) await passesChecks(this.contextFor(lab), lab)
       reached = solved.filter((lab) => reached.includes(lab) || group.includes(lab))
       await this.save(reached)
     }
