@@ -186,8 +186,13 @@ export const openUi = async (
     maxFps: 60
   })
   takeMouse()
-  // The mouse is also released after a crash.
-  process.on('exit', leaveMouse)
+  // Ink has a hook of its own for a crash, but each atomic write of a file removes that hook: the two libraries use
+  // different versions of signal-exit, which replace each other's `process.emit`.
+  const leaveAfterCrash = (): void => {
+    instance.unmount()
+    leaveMouse()
+  }
+  process.on('exit', leaveAfterCrash)
   await Promise.all([instance.waitUntilRenderFlush(), noteUiDrawing(home, true)])
   try {
     const code = await instance.waitUntilExit()
@@ -195,7 +200,7 @@ export const openUi = async (
   } finally {
     closing.abort()
     stdout.off('resize', onResize)
-    process.off('exit', leaveMouse)
+    process.off('exit', leaveAfterCrash)
     leaveMouse()
     keyboard.close()
     await Promise.all([places.close(), noteUiDrawing(home, false)])

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { access, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -154,6 +154,9 @@ describe('in a real terminal, the UI', () => {
     await writeFile(crash, "process.on('SIGUSR2', () => { throw new Error('as a test wants') })\n")
     terminal.press(`NODE_OPTIONS='--import ${crash}' ${command('concepts', '--mouse')}\r`)
     await isOpen(terminal)
+    // An atomic write of a file removes the hook with which Ink notices the end of the process.
+    terminal.press('\u001b[C')
+    await vi.waitFor(() => access(locateHome({ QUORATE_HOME: folder }).places), timeout)
     process.kill(programIn(terminal), 'SIGUSR2')
     await isLeft(terminal)
     expect(terminal.text()).toContain('as a test wants')

@@ -99,14 +99,6 @@ export const styleBlock = (
 export const styleInline = (tokens: Token[], paint: Paint): Span[] =>
   styleBlock({ type: 'paragraph', raw: '', text: '', tokens }, paint)
 
-/** The UI draws a block again at each width. marked-terminal finds scopes only if the terminal shows colours. */
-const findScopes = remember(
-  ([lang, text]: readonly [string, string]) =>
-    splitScopes(
-      renderBlock({ type: 'code', raw: text, lang, text }, { color: true, links: false, spoken: false }),
-      marks
-    ),
-  String
-)
-
-export const highlightForTerminal: Highlighter = (language, code) => findScopes([language, code])
+/** marked-terminal finds scopes only if the terminal shows colours. */
+export const highlightForTerminal: Highlighter = (lang, text) =>
+  splitScopes(renderBlock({ type: 'code', raw: text, lang, text }, { color: true, links: false, spoken: false }), marks)
