@@ -38,7 +38,7 @@ export interface GradeRequest {
   readonly out: string
   readonly language: Language
   readonly sendsFeedback?: boolean | undefined
-  /** Nobody could repeat such a grade, so it waits for other commands, and skips wrong exceptions. */
+  /** Nobody watches an unattended grade, so the grade waits for other commands, and skips wrong exceptions. */
   readonly isUnattended?: boolean
 }
 
