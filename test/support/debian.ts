@@ -1,7 +1,6 @@
 // Parts of Debian that slow tests build once and keep in `.cache/debian`. Remove that folder to get today's packages.
 
 import { join } from 'node:path'
-import { execa } from 'execa'
 import type { Job } from '../../src/base/job.ts'
 import { type RunProgram, runProgram } from '../../src/base/programs/run.ts'
 import type { Release } from '../../src/base/release.ts'
@@ -32,9 +31,6 @@ export const need = async (programs: Readonly<Record<string, string>>): Promise<
 /** The sources of a release on the mirror of this machine. */
 export const sourcesOf = async (release: Release): Promise<readonly string[]> =>
   (await findMirror({ runProgram, target: { architecture: ownArchitecture, release } })).sources
-
-export const runScript = (script: string, ...args: readonly string[]) =>
-  execa('sh', [join(rootFolder, 'test', script), ...args])
 
 /** The controllers' image as Quorate builds it, also for another processor. */
 export const controllerImage = async (architecture: Architecture) => {

@@ -11,7 +11,7 @@ import { setTimeout } from 'node:timers/promises'
 import { execa } from 'execa'
 import { codeNames, type Release } from '../../../src/base/release.ts'
 import type { DaemonKind } from '../../../src/engines/lxd/daemon.ts'
-import { debianCache, need, runScript, sourcesOf } from '../../support/debian.ts'
+import { debianCache, need, sourcesOf } from '../../support/debian.ts'
 
 export interface DaemonPackage {
   /** Names its folder. */
@@ -38,15 +38,15 @@ const rootOf = async ({ id, kind, release, isBackport }: DaemonPackage): Promise
   const backports = sources
     .filter((one) => isBackport && one.includes(` ${name} `))
     .map((one) => one.replace(` ${name} `, ` ${suite} `))
-  await runScript(
-    'engines/daemon-root.sh',
+  await execa('sh', [
+    join(import.meta.dirname, 'daemon-root.sh'),
     root,
     name,
     kind === 'lxd' ? 'lxd' : 'incus-base',
     suite,
     ...sources,
     ...backports
-  )
+  ])
   return root
 }
 

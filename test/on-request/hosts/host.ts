@@ -15,7 +15,7 @@ import { fetchPackages } from '../../../src/engines/packages/fetch.ts'
 import { testKvm } from '../../../src/engines/vagrant/hardware.ts'
 import { digestProduct, packages } from '../../../src/launch/fresh.js'
 import { findNodePackage } from '../../../src/launch/node-version.js'
-import { controllerImage, debianCache, need, runScript, silentJob, sourcesOf } from '../../support/debian.ts'
+import { controllerImage, debianCache, need, silentJob, sourcesOf } from '../../support/debian.ts'
 
 /** Node's name of the processor: `HOST_ARCH=arm64 npm run test:hosts` emulates that of Apple silicon. */
 const processor = process.env['HOST_ARCH'] || process.arch
@@ -94,13 +94,13 @@ export const newHost = async (release: Release = 13) => {
   const stock = join(debianCache, `host-${release}-${architecture.debian}`)
   mkdirSync(stock, { recursive: true })
   if (!existsSync(join(stock, 'root.raw')))
-    await runScript(
-      'hosts/stock-debian.sh',
+    await execa('sh', [
+      join(import.meta.dirname, 'stock-debian.sh'),
       codeNames[release],
       architecture.debian,
       stock,
       ...(await sourcesOf(release))
-    )
+    ])
   const folder = mkdtempSync(join(debianCache, 'run-'))
   const file = (name: string): string => join(folder, name)
   await execa('qemu-img', ['create', '-f', 'qcow2', '-F', 'raw', '-b', join(stock, 'root.raw'), file('root.qcow2')])

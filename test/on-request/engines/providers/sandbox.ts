@@ -8,7 +8,7 @@ import { execa } from 'execa'
 import { type RunProgram, runProgram } from '../../../../src/base/programs/run.ts'
 import { rootFolder } from '../../../../src/base/root.ts'
 import { readAptSettings } from '../../../../src/engines/image/mirror.ts'
-import { debianCache, need, runScript, sourcesOf } from '../../../support/debian.ts'
+import { debianCache, need, sourcesOf } from '../../../support/debian.ts'
 
 const root = join(debianCache, 'virtualbox')
 
@@ -18,7 +18,7 @@ const buildRoot = async (): Promise<void> => {
   rmSync(root, { recursive: true, force: true })
   const stable = (await sourcesOf(13)).find((source) => source.endsWith(' trixie main')) ?? ''
   const unstable = stable.replace(/trixie main$/, 'sid main contrib')
-  await runScript('engines/providers/root.sh', root, await readAptSettings(runProgram), unstable)
+  await execa('sh', [join(import.meta.dirname, 'root.sh'), root, await readAptSettings(runProgram), unstable])
 }
 
 export interface Sandbox {
