@@ -16,6 +16,8 @@ export interface ProgressEvent {
   readonly awaited?: readonly string[]
   /** These controllers hold up a step that takes long. */
   readonly waits?: readonly Wait[]
+  /** The learner can use the controllers, because the rest of the work only waits for their services. */
+  readonly hasShells?: true
 }
 
 /** These steps take time. Their texts are in `engine.steps` of the message catalogues. */

@@ -121,6 +121,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     )
   }, [home, courseFolder, start])
   useJournalChanges(home, refreshProgress)
+  useEffect(() => services.backgroundWork.subscribe((notice) => say(notice(messages))), [services, say, messages])
   useEffect(() => watchSleep((sleep) => say(messages.lab.slept(countMinutes(sleep)))), [say, messages])
   useEffect(() => {
     findInterruptedHandIn(home).then((found) => found && say(messages.handIn.interruptedInUi), sayProblem)

@@ -31,6 +31,7 @@ import type {
 } from './frame/ui.ts'
 import { detectDepth } from './shell/colors.ts'
 import { interruptedCode } from './shell/useHandOver.ts'
+import type { BackgroundWork } from './work/background-work.ts'
 
 export interface UiOptions {
   readonly home: Home
@@ -40,6 +41,7 @@ export interface UiOptions {
   /** Connects to the testbed. The UI calls this when a lab or a shell is opened, not before. */
   readonly openMachines: (report: Report) => Promise<TestbedConnection>
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
+  readonly backgroundWork: BackgroundWork
   readonly changes: ChangeAccess
   readonly challenges: ChallengeAccess
   /** Runs Quorate with these arguments in this terminal. @returns the exit code */
@@ -87,7 +89,6 @@ export const openUi = async (
   const { home, courseFolder, paint, start, signal } = options
   const { stdin, stdout } = terminal
   const machines = createAccess(options.openMachines)
-  const closing = new AbortController()
   const keyboard = openKeyboard(stdin)
   const places = createKeeper(home)
   const takeMouse = (): void => {
@@ -122,12 +123,8 @@ export const openUi = async (
     pause: options.pause ?? pause,
     signal,
     actOnSnapshot: options.actOnSnapshot,
-    changes: {
-      preview: options.changes.preview,
-      // The end of a restore goes on behind the screens. The next command takes it up.
-      perform: (plan, job, hooks) =>
-        options.changes.perform(plan, { ...job, signal: AbortSignal.any([job.signal, closing.signal]) }, hooks)
-    },
+    backgroundWork: options.backgroundWork,
+    changes: options.changes,
     challenges: options.challenges,
     handIn: options.handIn,
     setup: options.setup,
@@ -198,7 +195,6 @@ export const openUi = async (
     const code = await instance.waitUntilExit()
     return typeof code === 'number' || isSwitchRequest(code) ? code : 0
   } finally {
-    closing.abort()
     stdout.off('resize', onResize)
     process.off('exit', leaveAfterCrash)
     leaveMouse()

@@ -20,6 +20,7 @@ import { createPaint } from '../../src/render/terminal/paint.ts'
 import { appendEvents, listEventsBetween } from '../../src/testbed/live/live-events.ts'
 import { type LiveNodes, noLiveState } from '../../src/testbed/live/live-state.ts'
 import { openUi } from '../../src/tui/open.tsx'
+import { createBackgroundWork } from '../../src/tui/work/background-work.ts'
 import { galeraText, sampleFor } from '../probes/live/recorded.ts'
 import { PreparedMachines } from './prepared.ts'
 
@@ -216,6 +217,7 @@ const exited = openUi(
     openMachines: async () => machines,
     drills: { begin: () => Promise.reject(new Error('no drills')), end: () => Promise.reject(new Error('no drills')) },
     actOnSnapshot: async () => undefined,
+    backgroundWork: createBackgroundWork(),
     changes: { preview: () => Promise.reject(new Error('unused')), perform: () => Promise.reject(new Error('unused')) },
     challenges: { open: () => Promise.reject(new Error('unused')), leave: () => Promise.reject(new Error('unused')) },
     runCall: async () => 0,

@@ -25,6 +25,7 @@ import { planChange } from '../../src/testbed/rollback/plan.ts'
 import type { Size } from '../../src/tui/frame/layout.ts'
 import type { ChallengeAccess, DrillAccess, HandInAccess, UiStart } from '../../src/tui/frame/ui.ts'
 import { openUi, type UiTerminal } from '../../src/tui/open.tsx'
+import { createBackgroundWork } from '../../src/tui/work/background-work.ts'
 import { PreparedMachines } from './prepared.ts'
 
 const folderOf = (course: string): string =>
@@ -268,6 +269,7 @@ export class Window {
       copy: (text, output) => copyToClipboard(text, output, {})
     }
     const messages = await loadMessages(locale)
+    const backgroundWork = createBackgroundWork()
     const window = new Window(screen, home, new PreparedMachines(home), interruption, (openMachines) =>
       openUi(
         {
@@ -280,6 +282,7 @@ export class Window {
             window.acts.push(act)
             await window.actOnSnapshot(act, job)
           },
+          backgroundWork,
           changes: {
             preview: async (request) => {
               const now = await openStudy(home, courseFolder)
@@ -325,6 +328,7 @@ export class Window {
     onTestFinished(async () => {
       interruption.abort()
       await window.exited
+      backgroundWork[Symbol.dispose]()
       // Background writes, such as the cache of the course, may still be under way.
       await rm(folder, { recursive: true, force: true, maxRetries: 5 })
     })

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { callError } from '../../base/errors.ts'
 import { listLabChallenges, listTaskBuilds } from '../../course/challenge/challenge.ts'
 import {
@@ -70,7 +71,6 @@ const open = async (context: CliContext, challenge: Challenge, again: boolean): 
   // mistake.
   const last = givenUp ?? (study.challenge?.passedAt ? study.challenge : undefined)
   const ended = last && (await conclude(context, last, true))
-  // The sheet was printed before the mistakes were drawn.
   const { complaints = [] } = (await openStudy(context.home, context.courseFolder)).current
   const complaint =
     complaints.length === 0 ? undefined : fillPlaceholders(formatComplaints(complaints, context), plan.values)
@@ -78,6 +78,9 @@ const open = async (context: CliContext, challenge: Challenge, again: boolean): 
     context.printJson({ challenge: summarizeRun(resumed ?? { ...plan.challenge, help: 0 }), complaint, ended })
   else {
     sayWrapped(context, resumed ? words.resumed(resumed) : words.begun[challenge.kind](challenge))
+    if (complaint && !resumed && !isDeepStrictEqual(complaints, plan.shownLab.complaints))
+      sayWrapped(context, words.complaint.changed)
+    // The complaint is repeated, because the progress may have pushed the sheet off the screen.
     if (complaint) await printMarkdown(context, `\n### ${words.complaint.title}\n\n${complaint}`)
   }
   return true

@@ -16,6 +16,7 @@ import { createPaint, type Paint } from '../../render/terminal/paint.ts'
 import { wasRestarted } from '../../testbed/host-services/interruptions.ts'
 import type { SwitchRequest, SwitchTarget } from '../../tui/frame/switch-request.ts'
 import type { UiStart } from '../../tui/frame/ui.ts'
+import { type BackgroundWork, createBackgroundWork } from '../../tui/work/background-work.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { commandNames } from '../help-groups.ts'
 import { switchForLab } from '../machines/switch.ts'
@@ -36,24 +37,28 @@ interface Opening {
 }
 
 /** Opens the workspace of a lab, and asks before the slow build of a new one. @returns whether the workspace is open */
-const openHomework = async (context: CliContext, id: string): Promise<boolean> => {
+const openHomework = async (context: CliContext, id: string, backgroundWork: BackgroundWork): Promise<boolean> => {
   const study = await openStudy(context.home, context.courseFolder)
   const lab = requireOpenableLab(study, id)
   if (findSwitchForLab(study, lab)?.isNew && !(await confirm(context, context.messages.workspace.buildQuestion(id))))
     return false
-  await switchForLab(context, study, lab)
+  await switchForLab(context, study, lab, false, backgroundWork)
   return true
 }
 
 /** Changes the workspace while the UI is closed. After a failure, the UI opens too. @returns the lab to open next */
-const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promise<string | undefined> => {
+const switchBetweenUis = async (
+  called: CliContext,
+  target: SwitchTarget,
+  backgroundWork: BackgroundWork
+): Promise<string | undefined> => {
   // `--yes` was given for the setup, and must not begin or end anything.
   const context = { ...called, yes: false }
   const { messages } = context
   if (target === 'follow') return undefined
   if (target === 'exam') return (await import('./exam.ts')).switchExamForUi(context)
   try {
-    return (await openHomework(context, target.homework)) ? target.homework : undefined
+    return (await openHomework(context, target.homework, backgroundWork)) ? target.homework : undefined
   } catch (error) {
     if (!(error instanceof QuorateError) || context.job.signal.aborted) throw error
     const { message, fix } = error.render(messages)
@@ -67,13 +72,14 @@ const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promi
 export const showUi = async (called: CliContext, first: Opening): Promise<number> => {
   let context = called
   await using _lock = await acquireUiLock(context.home.uiLock, context.lab.command)
+  using backgroundWork = createBackgroundWork()
   for (let opening = first; ;) {
-    const end = await showUiOnce(context, opening)
+    const end = await showUiOnce(context, opening, backgroundWork)
     if (typeof end === 'number') return end
     context = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
     opening = {
       ...first,
-      lab: await switchBetweenUis(context, end.target),
+      lab: await switchBetweenUis(context, end.target, backgroundWork),
       beginsWithSetup: false,
       drills: undefined,
       sheetRow: end.sheetRow
@@ -84,7 +90,15 @@ export const showUi = async (called: CliContext, first: Opening): Promise<number
 /** @returns the exit code, or the workspace that the learner wants */
 export const showUiOnce = async (
   context: CliContext,
-  { lab: labId, beginsWithSetup, drills, sheetRow, screenReader, mouse = process.env['QUORATE_MOUSE'] === '1' }: Opening
+  {
+    lab: labId,
+    beginsWithSetup,
+    drills,
+    sheetRow,
+    screenReader,
+    mouse = process.env['QUORATE_MOUSE'] === '1'
+  }: Opening,
+  backgroundWork: BackgroundWork
 ): Promise<number | SwitchRequest> => {
   const { home, courseFolder, locale, messages } = context
   const { signal } = context.job
@@ -115,6 +129,7 @@ export const showUiOnce = async (
       }),
     actOnSnapshot: async (act, job) =>
       (await import('../../testbed/rollback/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
+    backgroundWork,
     changes: {
       preview: async (request, job) =>
         (await import('../../testbed/rollback/change.ts')).previewChange(context.lab, request, job),

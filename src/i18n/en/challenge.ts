@@ -76,6 +76,7 @@ export const challenge = {
   complaint: {
     title: 'What was noticed',
     howToSee: 'You can see it on controller1:',
+    changed: 'The first mistake did not show on these controllers, so the repair has another complaint.',
     rightState: 'What has to be true'
   },
   next: (lab: string) =>

@@ -63,6 +63,7 @@ export const challenge = {
   complaint: {
     title: '发现的现象',
     howToSee: '在 controller1 上可以看到这个现象：',
+    changed: '第一个错误在这些控制节点上没有表现出来，所以这次修复换了一个现象。',
     rightState: '必须满足的要求'
   },
   next: (lab: string) =>

@@ -39,6 +39,8 @@ export interface Home {
   readonly dismissed: string
   /** This file describes an operation on the machines, from before the operation begins until it is complete. */
   readonly pending: string
+  /** This file names the services that a rollback still waits for. */
+  readonly settling: string
   /** This file lists the services that ran when `down` stopped the controllers. */
   readonly stopped: string
   /** A command writes this file after it has worked on the controllers. */
@@ -117,6 +119,7 @@ export const locateHome = (environment: NodeJS.ProcessEnv): Home => {
     remarks: file('remarks.json'),
     dismissed: file('dismissed.json'),
     pending: file('pending.json'),
+    settling: file('settling.json'),
     stopped: file('stopped.json'),
     activity: file('activity'),
     speed: file('speed.json'),

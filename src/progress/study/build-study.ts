@@ -57,6 +57,8 @@ export interface Study extends Calendar, CourseWork {
   readonly timeline: Timeline
   /** The engine is undefined if the learner has no testbed. */
   readonly engine?: EngineKind | undefined
+  /** The controllers have this release of Debian. */
+  readonly release?: number | undefined
   /**
    * The current lab is the lab of this workspace that was opened last, or else its first lab. An exam that has only
    * drills uses the first lab of the whole course.
@@ -68,7 +70,7 @@ export interface StudySources {
   readonly course: Course
   readonly seed: string
   readonly manifest:
-    | (WorkspaceLists & Partial<Pick<TestbedManifest, 'id' | 'prefix' | 'engine' | 'returnTo'>>)
+    | (WorkspaceLists & Partial<Pick<TestbedManifest, 'id' | 'prefix' | 'engine' | 'release' | 'returnTo'>>)
     | undefined
   /** These journal lines cover all workspaces. */
   readonly lines: readonly JournalLine[]
@@ -168,6 +170,7 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
     prefix,
     values: valuesFor(valuesKey),
     engine: manifest?.engine,
+    release: manifest?.release,
     attempts: findAttempts(lines)
   }
   return { ...own, ...learner, whole, workspace, workspaces, exam, challenge, timeline, current }

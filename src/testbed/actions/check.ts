@@ -10,6 +10,7 @@ import type { Locale } from '../../i18n/locales.ts'
 import { refuseDuringDrill } from '../../progress/store/drill.ts'
 import type { RecordedOutput } from '../../progress/store/evidence.ts'
 import { refuseDuringGrade } from '../../progress/store/grading.ts'
+import { waitUntilSettled } from '../../progress/store/settling.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
 import type { Study } from '../../progress/study/build-study.ts'
 import { openStudy } from '../../progress/study/study.ts'
@@ -77,6 +78,7 @@ export const openLearnerChecks = (
     commandLog,
     checkerIn,
     run: async (labs, { locale, waits, allowsStopped, experiments: asked, ...options }) => {
+      await waitUntilSettled(home, { ...job, signal: options.signal })
       await Promise.all([refuseDuringDrill(home), refuseDuringGrade(home)])
       await requireSameWorkspace(open)
       // A UI that has connected again may still show a lab of the previous workspace.

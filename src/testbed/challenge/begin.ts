@@ -6,12 +6,11 @@ import { listChanges } from '../../checks/causes/review.ts'
 import { chooseLookCommand } from '../../checks/wording/commands.ts'
 import { findLookCommand } from '../../checks/wording/help-steps.ts'
 import { listTasksBefore } from '../../course/challenge/challenge.ts'
-import { drawRepairs } from '../../course/challenge/draw.ts'
 import { listComplaints } from '../../course/challenge/repairs.ts'
 import { type CourseLab, listNeededLabs } from '../../course/course.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
 import { loadMessages } from '../../i18n/locale.ts'
-import { hasMistake, listChallengeRuns, sealMistake } from '../../progress/journal/challenges.ts'
+import { sealMistake } from '../../progress/journal/challenges.ts'
 import { appendJournal } from '../../progress/journal/journal.ts'
 import { untouched } from '../../progress/snapshots/snapshot-names.ts'
 import { type RecordedOutput, writeChallengeEvidence } from '../../progress/store/evidence.ts'
@@ -45,12 +44,15 @@ const recordStart = async (open: Testbed, study: Study, lab: CourseLab, { signal
   return broken.length === 0 ? undefined : { looks, commands: broken.map((check) => findLookCommand(check, language)) }
 }
 
-const prepareRepair = async (before: Testbed, study: Study, lab: CourseLab, id: string, start: Start, job: Job) => {
-  const earlier = listChallengeRuns(study.whole.journal)
-    .filter((run) => run.lab === lab.id && run.kind === 'repair')
-    .map((run) => ({ ...run, mistakes: lab.mistakes.flatMap(({ name }) => (hasMistake(run, name) ? name : [])) }))
+const prepareRepair = async (
+  before: Testbed,
+  study: Study,
+  { id, lab, draws }: ChallengePlan,
+  start: Start,
+  job: Job
+) => {
   let open = before
-  for (const mistakes of drawRepairs(lab, earlier, { seed: id, release: before.manifest.release })) {
+  for (const mistakes of draws) {
     open = await reachSolved(open, [lab], { ...start, solved: [...start.solved, lab] }, job)
     job.report({ step: 'make-mistakes' })
     const describe = () => describeForChanges(open, study.whole.course, lab, start.values)
@@ -79,12 +81,13 @@ const prepareRepair = async (before: Testbed, study: Study, lab: CourseLab, id: 
 export const createChallenge = (
   before: Testbed,
   study: Study,
-  { id, challenge, lab, shownLab, values }: ChallengePlan,
+  plan: ChallengePlan,
   leaving: Leaving,
   job: Job,
   onSolve: OnSolve
 ): Promise<void> => {
   const { home } = before
+  const { id, challenge, lab, shownLab, values } = plan
   const { kind, task } = challenge
   const earlierTasks = task === undefined ? [] : [{ ...lab, tasks: listTasksBefore(lab, task) }]
   const start: Start = {
@@ -96,7 +99,7 @@ export const createChallenge = (
   let mistakes: string[] = []
   const prepare = async (empty: Testbed): Promise<Testbed> => {
     if (kind === 'build') return prepareControllers(empty, start, job)
-    const repair = await prepareRepair(empty, study, lab, id, start, job)
+    const repair = await prepareRepair(empty, study, plan, start, job)
     mistakes = repair.mistakes
     await writeChallengeEvidence(home, {
       ...createChallengeEvidence(id, lab, { ...study, values }),

@@ -8,10 +8,11 @@ import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { isHostOverloaded } from '../../engines/host-slowness.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { readPending } from '../../progress/store/pending.ts'
+import { waitUntilSettled } from '../../progress/store/settling.ts'
 import { getSlowness } from '../../progress/store/testbed.ts'
 import { noteLabOpened, openStudy, requireLabAtHand } from '../../progress/study/study.ts'
 import { type CheckedRun, openLearnerChecks } from '../actions/check.ts'
-import { isBeforeWork, keepStart } from '../checking/lab-start.ts'
+import { isBeforeWork, keepStart, lacksStart } from '../checking/lab-start.ts'
 import type { ExperimentEvent } from '../experiment/events.ts'
 import type { CommandLogger } from '../explaining/command-log.ts'
 import type { FaultRun } from '../faults/fault-run.ts'
@@ -41,9 +42,9 @@ export interface LabRun {
  */
 export interface TestbedConnection extends AsyncDisposable {
   /** Marks a lab as opened, provides its packages, and saves its start until the work on the lab begins. */
-  begin(lab: CourseLab, onSaving: (isSaving: boolean) => void, onPackages?: Report): Promise<void>
-  /** Runs the checks of a lab once. */
-  check(lab: CourseLab, locale: Locale, signal: AbortSignal): Promise<LabRun>
+  begin(lab: CourseLab, onSaving: (isSaving: boolean) => void, onProgress?: Report): Promise<void>
+  /** Runs the checks of a lab once. After a rollback, `onProgress` gets the services that the checks wait for. */
+  check(lab: CourseLab, locale: Locale, signal: AbortSignal, onProgress?: Report): Promise<LabRun>
   /**
    * Runs the checks of a lab with one experiment, after the experiments that it needs. Experiments disturb the cluster
    * and restore it, also when the signal aborts. @param passed experiments that are known to pass, and do not run again
@@ -138,11 +139,12 @@ export const connectTestbed = async (
       const beginning = reading.then(async (current) => {
         requireLabAtHand(current, lab.id)
         await noteLabOpened(home, current, lab)
-        if ((await findUnstockedNodes(controllers, lab)).length > 0) {
-          const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
-          await withTestbed(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
-        }
+        const shown: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
+        if ((await findUnstockedNodes(controllers, lab)).length > 0)
+          await withTestbed(context, 'exclusively', shown, (locked) => providePackages(locked, lab, shown))
         if (!isBeforeWork(current, lab)) return
+        // Only a start that is missing makes the shells wait for the services.
+        if (lacksStart(current, lab)) await waitUntilSettled(home, shown)
         await keepStart(open, current, lab, context.command, { ...job, report: () => onSaving(true) })
         onSaving(false)
       })
@@ -151,7 +153,8 @@ export const connectTestbed = async (
       keys.holdUntil(maySave(savingStart))
       return beginning
     },
-    check: async (lab, locale, signal) => {
+    check: async (lab, locale, signal, report = silent.report) => {
+      await waitUntilSettled(home, { report, signal })
       const run = await inTurn(async () => {
         const checked = await checks.run([lab], { locale, signal })
         await commandLog.read(checks.checkerIn(locale))

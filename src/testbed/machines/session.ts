@@ -11,6 +11,7 @@ import { ensureLearner } from '../../progress/store/learner.ts'
 import { acquireLock, findHolder, type Lock } from '../../progress/store/lock.ts'
 import { getTestbedIdentity, readManifest, type TestbedManifest } from '../../progress/store/manifest.ts'
 import { readPending } from '../../progress/store/pending.ts'
+import { readSettling, waitUntilSettled } from '../../progress/store/settling.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
 import { ensureHostServices, requestHostServices } from '../host-services/host-services.ts'
 import { openOwnHost } from '../host-services/own-host.ts'
@@ -76,6 +77,7 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
   const intent = intents[how] ?? 'keep'
   const keepsLock = how !== 'to-read' && how !== 'to-enter'
   await refuseDuringGrade(home)
+  if (keepsLock) await waitUntilSettled(home, job)
   let lock: Lock | undefined = keepsLock ? await acquireLock(home.lock, command) : undefined
   const release = async (): Promise<void> => {
     await lock?.release()
@@ -102,7 +104,9 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
     // A learner may look around while an experiment runs, but not during a grade, whose rollback is due.
     const mayWatch = isUnderWay && how === 'to-enter' && begun.action === 'experiment'
     // The learner may use restored controllers as soon as they answer, unless they hold another workspace.
-    const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && manifest.returnTo === undefined
+    const isBack =
+      (isUnderWay && begun.action === 'restore' && begun.isStarted && manifest.returnTo === undefined) ||
+      (await readSettling(home)) !== undefined
     const mustRecover = !isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))
     if (mustRecover) {
       lock ??= await acquireLock(home.lock, command)

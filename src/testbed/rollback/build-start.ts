@@ -111,6 +111,10 @@ const solveRequired = async (
   await solveSideBySide(plan.required.slice(begunCount), solve)
 }
 
+/** Tells whether the plan restores the saved start of the lab, and has nothing to solve. */
+export const isStartReady = ({ base, solving }: ChangePlan, lab: CourseLab): boolean =>
+  base?.role === 'start' && base.lab === lab.id && solving.length === 0
+
 /**
  * Takes the controllers from the base of a plan to the start of a lab, and saves that start.
  * @throws environment errors `start-not-reached` and `needs-not-passed`
@@ -122,9 +126,8 @@ export const buildStart = async (
   job: Job,
   onSolve: OnSolve
 ): Promise<void> => {
-  const { study, required, base } = plan
+  const { study, required } = plan
   const { course, values, progress } = study
-  const isReady = base?.role === 'start' && base.lab === lab.id && plan.solving.length === 0
   const atBase = await scanWork(open, course.folder, { also: isStandalone(course, lab) ? undefined : lab.id })
   await verifyBase(open, plan, lab, atBase)
   await solveRequired(open, plan, atBase, job, onSolve)
@@ -144,7 +147,7 @@ export const buildStart = async (
     { event: 'went-to', lab: lab.id },
     { event: 'opened', lab: lab.id }
   )
-  if (isReady) return
+  if (isStartReady(plan, lab)) return
   const atStart = await scanWork(open, course.folder)
   if (lacksStart(atStart.study, lab)) await saveStart(open, atStart, lab, job)
 }

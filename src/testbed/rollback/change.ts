@@ -13,6 +13,7 @@ import type { Contents } from '../../progress/store/contents.ts'
 import { readLiveDrill, refuseDuringDrill } from '../../progress/store/drill.ts'
 import { forgetPassedSetups } from '../../progress/store/passed-setups.ts'
 import { readPending } from '../../progress/store/pending.ts'
+import { announceSettling } from '../../progress/store/settling.ts'
 import { reloadManifest, type Testbed } from '../../progress/store/testbed.ts'
 import {
   noteLabOpened,
@@ -31,7 +32,7 @@ import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
 import { saveUndoPoint } from '../snapshots/undo-points.ts'
 import { lacksDefects } from '../solving/plant.ts'
 import type { OnSolve } from '../solving/solve.ts'
-import { buildStart } from './build-start.ts'
+import { buildStart, isStartReady } from './build-start.ts'
 import {
   type ChangePlan,
   type ChangeRequest,
@@ -69,6 +70,15 @@ export const previewChange = async (context: TestbedContext, request: ChangeRequ
 
 const restores = (request: ChangeRequest): boolean =>
   goesToStart(request) || request.kind === 'restore' || request.kind === 'undo'
+
+/** Tells whether the learner may work as soon as the controllers answer, because only waiting is left. */
+const endsWithRestore = (plan: ChangePlan): boolean => {
+  const { request, base, study } = plan
+  if (request.kind !== 'start') return request.kind === 'restore' || request.kind === 'undo'
+  const lab = requireLabToWorkOn(study, request.lab)
+  // A start of the course with unknown contents is checked after its restore, and new work would falsify that check.
+  return isStartReady(plan, lab) && (base?.isChecked === true || isStandalone(study.course, lab))
+}
 
 export interface ChangeHooks {
   readonly onSolve: OnSolve
@@ -209,7 +219,8 @@ export const performChange = (
     const used = request.kind === 'undo' && saved !== undefined ? base?.name : undefined
     const prune: Prune = (testbed) =>
       pruneUndoPoints(testbed, study.course.folder, { ...job, report: () => undefined }, used)
-    const solution = await replaceState(await reloadManifest(open), plan, job, hooks, prune)
+    const replacing = endsWithRestore(plan) ? await announceSettling(open.home, job) : job
+    const solution = await replaceState(await reloadManifest(open), plan, replacing, hooks, prune)
     const { present } = (await openStudy(open.home, study.course.folder)).timeline
     const broken = labsToStayGreen(plan).filter((lab) => !isGreen(lab, present.labs[lab.id]))
     return { saved, solution, broken: broken.map(({ id }) => id) }

@@ -68,11 +68,11 @@ const releaseSnapshot = async (testbed: Testbed, snapshot: SavedSnapshot, job: J
 
 const restoreOnce = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {
   const pending = await readPending(testbed.home)
-  const restored = await (pending?.action === 'restore'
-    ? resumeRestore(testbed, snapshot, pending, job)
-    : restoreSnapshot(testbed, snapshot, job))
-  await releaseSnapshot(restored.testbed, snapshot, job)
-  return restored
+  // The learner may already work on the controllers. A second restore would erase that work.
+  const release = (restored: Testbed): Promise<void> => releaseSnapshot(restored, snapshot, job)
+  return pending?.action === 'restore'
+    ? resumeRestore(testbed, snapshot, pending, job, release)
+    : restoreSnapshot(testbed, snapshot, job, release)
 }
 
 /** Rolls the controllers back if that is due. With the intent `replace`, only a workspace that was left is restored. */

@@ -207,11 +207,19 @@ export const requireAllServices = ({ testbed, missingServices }: RestoreResult):
   throw environmentError('services-not-back', { services })
 }
 
+/** This last step of a restore runs while the restore is still pending, so a kill cannot fall between the two. */
+type Conclude = (restored: Testbed) => Promise<void>
+
 /**
  * Restores all three controllers, starts them, verifies their identity, and waits for the services that ran when the
  * snapshot was saved. The next command completes an interrupted restore.
  */
-export const restoreSnapshot = async (before: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {
+export const restoreSnapshot = async (
+  before: Testbed,
+  snapshot: SavedSnapshot,
+  job: Job,
+  conclude?: Conclude
+): Promise<RestoreResult> => {
   const pending: Pending = { action: 'restore', name: snapshot.name, key: snapshot.key }
   // Without the virtual BMC, the restored cluster cannot start its fence devices.
   await before.startHostServices?.()
@@ -226,13 +234,18 @@ export const restoreSnapshot = async (before: Testbed, snapshot: SavedSnapshot, 
   await removeFile(home.deadBmcs)
   await removeFile(home.stopped)
   await snapshotBackups(home, 'restore', snapshot.key)
-  return finishRestore(testbed, snapshot, job)
+  return finishRestore(testbed, snapshot, job, conclude)
 }
 
 const stallsOf = remember<string, Set<string>>(() => new Set(), String)
 
 /** Runs the second half of a restore, after the machines have their disks back. */
-const finishRestore = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {
+const finishRestore = async (
+  testbed: Testbed,
+  snapshot: SavedSnapshot,
+  job: Job,
+  conclude?: Conclude
+): Promise<RestoreResult> => {
   const { home } = testbed
   const vitals = await startControllers(testbed, nodeNames, job)
     .then(() => waitUntilAnswering(testbed, job))
@@ -259,6 +272,7 @@ const finishRestore = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job
   // After the boot, the virtual BMC accepts requests again: the cluster may have to fence a controller.
   const onBooted = (): Promise<void> => writePending(home, { ...pending, isUp: true })
   const missingServices = await waitForServices(testbed, snapshot.machines, job, onBooted, stallsOf(snapshot.key))
+  await conclude?.(testbed)
   await clearPending(home)
   return { testbed, missingServices }
 }
@@ -268,11 +282,10 @@ export const resumeRestore = async (
   testbed: Testbed,
   snapshot: SavedSnapshot,
   { key, isStarted }: Extract<Pending, { action: 'restore' }>,
-  job: Job
-): Promise<RestoreResult> => {
-  if (!isStarted || key !== snapshot.key) return restoreSnapshot(testbed, snapshot, job)
-  return finishRestore(testbed, snapshot, job)
-}
+  job: Job,
+  conclude?: Conclude
+): Promise<RestoreResult> =>
+  (isStarted && key === snapshot.key ? finishRestore : restoreSnapshot)(testbed, snapshot, job, conclude)
 
 /** Deletes a snapshot. The next command completes an interrupted deletion. */
 export const deleteSnapshot = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job): Promise<TestbedManifest> => {

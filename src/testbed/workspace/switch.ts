@@ -8,6 +8,7 @@ import { readAllLines } from '../../progress/journal/journal.ts'
 import { findReturnPoint } from '../../progress/snapshots/snapshot-names.ts'
 import { type SavedSnapshot, writeManifest } from '../../progress/store/manifest.ts'
 import { forgetPassedSetups } from '../../progress/store/passed-setups.ts'
+import { announceSettling } from '../../progress/store/settling.ts'
 import { reloadManifest, saveManifest, type Testbed } from '../../progress/store/testbed.ts'
 import { courseWorkspace } from '../../progress/store/workspace-id.ts'
 import { noteOwner } from '../machines/lost.ts'
@@ -37,7 +38,11 @@ const moveFrom = async (left: Testbed, id: string, job: Job, returnTo?: string):
 
 /** Restores a parked workspace in the state in which the learner has left it. */
 export const resumeWorkspace = async (open: Testbed, id: string, job: Job, how: Leaving = 'save'): Promise<void> =>
-  restoreReturnPoint(await moveFrom(await leave(open, how, job), id, job), 'keep', job)
+  restoreReturnPoint(
+    await moveFrom(await leave(open, how, job), id, job),
+    'keep',
+    await announceSettling(open.home, job)
+  )
 
 interface NewWorkspace {
   readonly id: string

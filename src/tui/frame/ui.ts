@@ -19,6 +19,7 @@ import type { Survey } from '../../testbed/machines/setup-plan.ts'
 import type { ChangeHooks, ChangeResult } from '../../testbed/rollback/change.ts'
 import type { ChangePlan, ChangeRequest } from '../../testbed/rollback/plan.ts'
 import type { OnSolve } from '../../testbed/solving/solve.ts'
+import type { BackgroundWork } from '../work/background-work.ts'
 import type { Capabilities } from './capabilities.ts'
 import type { HostCall } from './host-block.ts'
 import type { Keyboard } from './keyboard.ts'
@@ -117,6 +118,7 @@ export interface UiServices {
   readonly stop: (suspend: Suspend) => Promise<void>
   /** Saves or deletes a snapshot, as the commands do. */
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
+  readonly backgroundWork: BackgroundWork
   readonly changes: ChangeAccess
   readonly challenges: ChallengeAccess
   readonly handIn: () => Promise<HandInAccess>

@@ -27,10 +27,10 @@ export const chooseNotice = (data: LabData, step: ProgressStep | undefined, ui: 
   if (isOfQuestions(lab)) return questionsNotice(data, ui)
   if (data.age !== undefined) return { text: words.outdated(data.age), tone: 'quiet' }
   if (data.live.isOverloaded) return { text: messages.lab.overloadedInUi, tone: 'warning' }
-  if (checks.packages !== undefined && !checks.isKeeping) {
-    const { done } = checks.packages
+  if (checks.progress !== undefined && !checks.isKeeping) {
+    const { done } = checks.progress
     const share = done === undefined ? '' : ` ${Math.round(done * 100)} %`
-    return { text: `${formatStep(checks.packages, messages)}…${share}`, tone: 'accent' }
+    return { text: `${formatStep(checks.progress, messages)}…${share}`, tone: 'accent' }
   }
   if (checks.result === undefined) return { text: checks.isKeeping ? words.keeping : words.looking, tone: 'quiet' }
   const better = ui.study.progress.get(lab.id)?.better

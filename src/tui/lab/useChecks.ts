@@ -11,8 +11,8 @@ import { type RunFacts, watchLab } from './watch.ts'
 export interface CheckState {
   /** The snapshot that the lab starts from is being saved, so all controllers are frozen for a moment. */
   readonly isKeeping: boolean
-  /** This is the progress of the lab's packages, before the first result. */
-  readonly packages?: ProgressEvent
+  /** The checks wait for this step: the packages of the lab, or the services after a rollback. */
+  readonly progress?: ProgressEvent
   readonly result: LabResult | undefined
   /** These checks have passed before, and fail in the result while the machine is overloaded. */
   readonly doubtful?: readonly string[] | undefined
@@ -74,7 +74,8 @@ export const useChecks = (lab: CourseLab, isWanted: boolean): CheckState => {
         recheck,
         isTyping: keyboard.isInUse,
         signal: stop.signal,
-        onPackages: (packages) => setState({ ...nothing, packages }),
+        onProgress: (progress) =>
+          setState((before) => (isDeepStrictEqual(before.progress, progress) ? before : { ...nothing, progress })),
         onKeeping: (isKeeping) => setState((before) => ({ ...before, isKeeping, problem: undefined })),
         onResult: (result, facts) => {
           lastRunAt.current = facts.began

@@ -28,8 +28,8 @@ export interface Watch {
   readonly signal: AbortSignal
   /** This callback runs when the saving of the lab's start begins, and when it has ended. */
   readonly onKeeping: (isKeeping: boolean) => void
-  /** This callback runs while the packages of the lab are fetched. */
-  readonly onPackages?: Report
+  /** This callback runs while the checks wait for the packages of the lab, or for services after a rollback. */
+  readonly onProgress?: Report
   readonly onResult: (result: LabResult, facts: RunFacts) => void
   /** This callback runs some time after a result that passes, if the learner may have changed something. */
   readonly onRemarks?: (remarks: readonly Remark[]) => void
@@ -72,11 +72,11 @@ export const watchLab = async (watch: Watch): Promise<void> => {
 
   const checkOnce = async (): Promise<void> => {
     const connection = await machines.get()
-    if (!isBegun && !signal.aborted) await connection.begin(lab, watch.onKeeping, watch.onPackages)
+    if (!isBegun && !signal.aborted) await connection.begin(lab, watch.onKeeping, watch.onProgress)
     isBegun = true
     signal.throwIfAborted()
     const [began, count] = [Date.now(), recheck.getCount()]
-    const run = await connection.check(lab, locale, signal)
+    const run = await connection.check(lab, locale, signal, watch.onProgress)
     signal.throwIfAborted()
     const doubtful = runs.listDoubtful(run.result.checks, connection.live.getState().isOverloaded === true)
     watch.onResult(run.result, { began, isOutdated: count !== recheck.getCount(), doubtful })

@@ -3,16 +3,17 @@ import { Interrupted, type QuorateError } from '../../base/errors.ts'
 import type { Job } from '../../base/job.ts'
 import { stripControl } from '../../base/text/control.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
+import type { StartedAgain } from '../../i18n/subjects/controllers.ts'
 import { requireTask } from '../../progress/study/study.ts'
 import type { ChangeHooks } from '../../testbed/rollback/change.ts'
 import type { ChangePlan, ChangeRequest } from '../../testbed/rollback/plan.ts'
-import { describeChange } from '../../testbed/rollback/question.ts'
+import { describeChange, describeResult } from '../../testbed/rollback/question.ts'
 import { Dialog } from '../frame/Dialog.tsx'
-import { useUi } from '../frame/ui.ts'
+import { type ChangeAccess, useUi } from '../frame/ui.ts'
 import type { ShellDeck } from '../shell/deck.ts'
+import type { BackgroundNotice } from '../work/background-work.ts'
 import { useWork } from '../work/useWork.ts'
 import { WorkScreen } from '../work/WorkScreen.tsx'
-import { changeUntilShells } from './until-shells.ts'
 
 export interface ChangeScreenProps {
   readonly request: ChangeRequest
@@ -26,6 +27,28 @@ export interface ChangeScreenProps {
 interface Unsaved {
   readonly reason: QuorateError
   readonly answer: PromiseWithResolvers<void>
+}
+
+const performWithNotice = async (
+  changes: ChangeAccess,
+  plan: ChangePlan,
+  job: Job,
+  hooks: ChangeHooks
+): Promise<BackgroundNotice> => {
+  let startedAgain: StartedAgain | undefined
+  const onStartedAgain = (started: StartedAgain): void => {
+    startedAgain = started
+  }
+  const { saved, broken } = await changes.perform(plan, { ...job, onStartedAgain }, hooks)
+  return (messages) =>
+    [
+      describeResult(plan, messages),
+      ...(startedAgain ? [messages.grade.startedAgain(startedAgain)] : []),
+      ...(broken.length > 0 ? [messages.rollback.broken(broken)] : []),
+      ...(saved === undefined ? [] : [messages.rollback.ui.undoKey])
+    ]
+      .map((sentence) => sentence.replace(/[.。]$/, ''))
+      .join(' · ')
 }
 
 /** Says what a restore, an undo or the way to the start of a lab loses, asks, and does it. */
@@ -66,7 +89,7 @@ export const ChangeScreen = ({ request, shells, isVisible, onClose }: ChangeScre
           return answer.promise.finally(() => setUnsaved(undefined))
         }
       }
-      ui.say(await changeUntilShells(ui, agreed, job, hooks))
+      await ui.backgroundWork.runUntilShells(job, (behind) => performWithNotice(ui.changes, agreed, behind, hooks))
     }
     begin(task, () => onClose('done'))
   }

@@ -15,6 +15,7 @@ import { wrapText } from '../../../render/terminal/wrap.ts'
 import { followDeskExam, keepExamTime } from '../../../testbed/exam/desk-clock.ts'
 import { isExamOpen } from '../../../testbed/exam/exam.ts'
 import { findWantedTestbed } from '../../../testbed/host-services/host-services.ts'
+import { createBackgroundWork } from '../../../tui/work/background-work.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { askLine, discardTypedKeys } from '../../output/confirm.ts'
 import { advanceExam, describePlanned } from '../exam.ts'
@@ -48,7 +49,8 @@ const takeTurn = async (
     return (await advanceExam(context, false)) ? context : undefined
   }
   const opening = { lab: exam.labs[0], drills: exam.labs.length === 0 ? {} : undefined }
-  const end = await showUiOnce(context, { ...opening, beginsWithSetup: false, screenReader })
+  using backgroundWork = createBackgroundWork()
+  const end = await showUiOnce(context, { ...opening, beginsWithSetup: false, screenReader }, backgroundWork)
   if (typeof end === 'number') return undefined
   const next = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
   // The UI can also ask for other workspaces, but this desk opens no other workspace.

@@ -51,7 +51,7 @@ export const ChallengeScreen = ({
   const [sheetRow, setSheetRow] = useState(0)
   const [reviewRow, setReviewRow] = useState(0)
   const latestSheetRow = useRef(0)
-  // The sheet of a repair gets its complaint at the top, which the learner has not read yet.
+  // The complaint at the top of a repair's sheet changes if the first draw of mistakes has not worked.
   latestSheetRow.current = target !== 'end' && target?.challenge.kind === 'repair' ? 0 : sheetRow
   const { work, begin, stop } = useWork()
   const reopen = (): void => onSwitched(latestSheetRow.current)
@@ -67,11 +67,10 @@ export const ChallengeScreen = ({
         setSolving(undefined)
         job.report(event)
       }
-      if (wanted === 'end') await ui.challenges.leave(job)
-      else
-        await ui.challenges.open(wanted, { ...job, report }, (lab, id) =>
-          setSolving(messages.cli.goto.solving(lab.id, id))
-        )
+      await ui.backgroundWork.runUntilShells({ ...job, report }, async (behind) => {
+        if (wanted === 'end') await ui.challenges.leave(behind)
+        else await ui.challenges.open(wanted, behind, (lab, id) => setSolving(messages.cli.goto.solving(lab.id, id)))
+      })
       // The review comes last. Otherwise, after a failure, the learner could go on with a repair whose mistake was
       // shown.
       const whole = ended && (await readReview(ui, ended, language))
