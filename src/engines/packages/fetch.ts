@@ -44,8 +44,7 @@ const configurationOf = ({ folder, target }: PackageOrder): string =>
     'APT::Install-Recommends': 'false',
     'APT::Sandbox::User': 'root',
     'APT::Update::Error-Mode': 'any',
-    'Acquire::Languages': 'none',
-    'Acquire::GzipIndexes': 'true'
+    'Acquire::Languages': 'none'
   })
     .map(([name, value]) => `${name} "${value}";\n`)
     .join('')
@@ -56,23 +55,31 @@ apt-ftparchive packages . >Packages
 apt-ftparchive -o APT::FTPArchive::Release::Origin=Quorate release . >Release
 tar --create --file "$2" --owner=0 --group=0 --mode=u=rwX,go=rX .`
 
-/**
- * Fetches packages with their dependencies from a mirror of Debian, unless they were fetched before.
- * @returns a tar file of an archive that apt reads from a disk; the next call replaces it
- * @throws environment error `lab-packages-need-apt`, `lab-packages-need-mirror` or `lab-packages-not-fetched`
- */
-export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgram = runProgram): Promise<string> => {
-  const { folder, target, packages, mirror } = order
-  const { signal } = job
-  const file = (...names: readonly string[]): string => join(folder, ...names)
-  const environment = { APT_CONFIG: file('quorate.conf'), LC_ALL: 'C.UTF-8' }
-  const demand = async (program: string, args: readonly string[], onLine?: (line: string) => void): Promise<string> => {
+/** Makes a function that runs a program of apt with the order's configuration, and returns its output. */
+const createAptRunner =
+  ({ folder }: PackageOrder, { signal }: Job, run: RunProgram) =>
+  async (program: string, args: readonly string[], onLine?: (line: string) => void): Promise<string> => {
+    const environment = { APT_CONFIG: join(folder, 'quorate.conf'), LC_ALL: 'C.UTF-8' }
     const result = await run(program, args, { environment, signal, ...(onLine && { onLine }) })
     if (result.kind !== 'ended') throw environmentError('lab-packages-need-apt', { program })
     if (result.exitCode === 0) return result.stdout
     const detail = hideLogins(result.stderr).trim().split('\n').slice(0, 3).join('; ').slice(0, 400)
     throw environmentError('lab-packages-not-fetched', { detail })
   }
+
+/**
+ * Downloads packages with their dependencies from a mirror of Debian, unless they were downloaded before.
+ * @throws environment error `lab-packages-need-apt`, `lab-packages-need-mirror` or `lab-packages-not-fetched`
+ */
+export const downloadPackages = async (
+  order: PackageOrder,
+  job: Job,
+  run: RunProgram = runProgram
+): Promise<readonly PackageFile[]> => {
+  const { folder, target, packages, mirror } = order
+  const { signal } = job
+  const file = (...names: readonly string[]): string => join(folder, ...names)
+  const demand = createAptRunner(order, job, run)
   const install = ['install', '--yes', '--download-only', ...packages]
   // With an empty cache, apt lists the packages that were fetched before, too.
   const list = async (): Promise<readonly PackageFile[]> =>
@@ -107,10 +114,19 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
       if (number) job.report({ step: 'fetch-packages', megabytes, done: Math.min(1, Number(number) / missing.length) })
     })
   }
+  return files
+}
 
+/**
+ * Downloads packages, and packs them.
+ * @returns a tar file of an archive that apt reads from a disk; the next call replaces it
+ */
+export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgram = runProgram): Promise<string> => {
+  const file = (...names: readonly string[]): string => join(order.folder, ...names)
+  const files = await downloadPackages(order, job, run)
   await rm(file('chosen'), { recursive: true, force: true })
   await mkdir(file('chosen'))
   for (const { name } of files) await link(file('archives', name), file('chosen', name))
-  await demand('sh', ['-c', pack, 'sh', file('chosen'), file('archive.tar')])
+  await createAptRunner(order, job, run)('sh', ['-c', pack, 'sh', file('chosen'), file('archive.tar')])
   return file('archive.tar')
 }

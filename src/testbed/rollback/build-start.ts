@@ -13,7 +13,7 @@ import type { Study } from '../../progress/study/study.ts'
 import { lacksStart, saveStart } from '../checking/lab-start.ts'
 import { hasTimedOut, judgeLabsWithRetry, type Scan, scanWork } from '../checking/scan.ts'
 import { withReaders } from '../snapshots/readiness.ts'
-import { providePackages } from '../solving/packages.ts'
+import { downloadAhead, providePackages } from '../solving/packages.ts'
 import { makeDefects } from '../solving/plant.ts'
 import { solveSideBySide, type Turns } from '../solving/side-by-side.ts'
 import { type OnSolve, solveForLearner } from '../solving/solve.ts'
@@ -130,6 +130,7 @@ export const buildStart = async (
   const { course, values, progress } = study
   const atBase = await scanWork(open, course.folder, { also: isStandalone(course, lab) ? undefined : lab.id })
   await verifyBase(open, plan, lab, atBase)
+  await using _download = downloadAhead(open, plan.solving.length === 0 ? [] : [...required, lab])
   await solveRequired(open, plan, atBase, job, onSolve)
   const needed = required.filter(({ id }) => listNeededLabs(course, lab).some((other) => other.id === id))
   const red = await waitUntilGreen(open, study, needed, job)

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto'
 import { createReadStream, existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { waitForAll } from '../../base/all-of.ts'
 import { isInDesk } from '../../base/desk.ts'
 import { findNamedMirror } from '../../base/downloads.ts'
 import { environmentError, Interrupted, internalError, QuorateError } from '../../base/errors.ts'
@@ -15,9 +16,10 @@ import type { Controllers, ExecOptions } from '../../engines/engine.ts'
 import { getAvailableMemory } from '../../engines/host.ts'
 import { basePackages, findArchitecture } from '../../engines/image/recipe.ts'
 import { keyring } from '../../engines/image/sources.ts'
-import { fetchPackages } from '../../engines/packages/fetch.ts'
+import { downloadPackages, fetchPackages, type PackageOrder } from '../../engines/packages/fetch.ts'
 import { fetchOnController } from '../../engines/packages/fetch-on-controller.ts'
-import { waitForMachineLock } from '../../progress/store/machine-lock.ts'
+import type { Lock } from '../../progress/store/lock.ts'
+import { tryMachineLock, waitForMachineLock } from '../../progress/store/machine-lock.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
 import { findDamage } from '../inspect/damage.ts'
 
@@ -103,34 +105,67 @@ export const provideBasePackages = async (
   return provided
 }
 
-const provideOn = async (
-  { home, manifest, controllers }: Testbed,
-  lab: Lab,
-  nodes: readonly NodeName[],
-  job: Job
-): Promise<void> => {
+const getDownloadFolder = ({ home, manifest }: Testbed): string =>
+  join(home.cache, 'packages', `debian-${manifest.release}`)
+
+/** `verify --record` shares the folder of downloads with the learner's testbed, and each fetch replaces its archive. */
+const lockDownloads = async (open: Testbed, { report, signal }: Job): Promise<Lock> => {
+  const purpose = `packages-${hash('sha256', getDownloadFolder(open)).slice(0, 12)}`
+  const lock = await tryMachineLock(purpose)
+  if (lock === undefined) report({ step: 'fetch-packages' })
+  return lock ?? waitForMachineLock(purpose, signal)
+}
+
+const readInstalled = ({ controllers }: Testbed, node: NodeName, { signal }: Job): Promise<string> =>
+  demand(controllers, node, 'cat /var/lib/dpkg/status', { signal })
+
+const makeOrder = (open: Testbed, { packages }: Lab, installed: string): PackageOrder => {
+  const architecture = findArchitecture(process.arch)
+  if (architecture === undefined) throw internalError(`controllers on ${process.arch}`)
+  const target = { architecture, release: open.manifest.release }
+  return { target, packages, installed, folder: getDownloadFolder(open), mirror: findNamedMirror(process.env) }
+}
+
+/**
+ * Downloads the packages of labs while the caller solves the labs before them. The disposal stops the download.
+ * A failure is ignored, because `providePackages` tries again and explains it.
+ */
+export const downloadAhead = (open: Testbed, labs: readonly Lab[]): AsyncDisposable => {
+  const stopping = new AbortController()
+  const job: Job = { report: () => undefined, signal: stopping.signal }
+  const download = async (): Promise<void> => {
+    for (const lab of isInDesk() ? [] : labs) {
+      const [node] = await findUnstockedNodes(open.controllers, lab)
+      if (node === undefined) continue
+      await using _lock = await lockDownloads(open, job)
+      await downloadPackages(makeOrder(open, lab, await readInstalled(open, node, job)), job)
+    }
+  }
+  const downloading = download().catch(() => undefined)
+  return {
+    [Symbol.asyncDispose]: () => {
+      stopping.abort()
+      return downloading
+    }
+  }
+}
+
+const provideOn = async (open: Testbed, lab: Lab, nodes: readonly NodeName[], job: Job): Promise<void> => {
+  const { manifest, controllers } = open
   if (nodes.length === 0) return
   await requireResources(controllers, lab, nodes, job)
-  const { signal } = job
-  const copy = async (archive: string, to: readonly NodeName[]): Promise<void> => {
-    for (const node of to) {
-      job.report({ step: 'copy-packages', done: nodeNames.indexOf(node) / nodeNames.length })
-      await demand(controllers, node, unpack(lab), { stdin: createReadStream(archive), signal })
-    }
+  const copy = (archive: string, to: readonly NodeName[]): Promise<void> => {
+    job.report({ step: 'copy-packages' })
+    return waitForAll(
+      to.map((node) => demand(controllers, node, unpack(lab), { stdin: createReadStream(archive), signal: job.signal }))
+    )
   }
   // A desk has no network: the instructor has put the packages beside the program.
   if (isInDesk()) return copy(join(rootFolder, 'packages', `${lab.id}.tar`), nodes)
-  const architecture = findArchitecture(process.arch)
-  if (architecture === undefined) throw internalError(`controllers on ${process.arch}`)
-  const target = { architecture, release: manifest.release }
-  const folder = join(home.cache, 'packages', `debian-${manifest.release}`)
-  const states = await Promise.all(
-    nodes.map((node) => demand(controllers, node, 'cat /var/lib/dpkg/status', { signal }))
-  )
-  // `verify --record` shares this folder with the learner's testbed, and each fetch replaces the archive in it.
-  await using _lock = await waitForMachineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
+  const states = await Promise.all(nodes.map((node) => readInstalled(open, node, job)))
+  await using _lock = await lockDownloads(open, job)
   for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
-    const order = { target, packages: lab.packages, installed, folder, mirror: findNamedMirror(process.env) }
+    const order = makeOrder(open, lab, installed)
     const fetchThere = (): Promise<string> => fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
     // Without the keys of Debian, the apt of this machine cannot verify the packages.
     const archive = await (manifest.engine === 'vagrant' && !existsSync(keyring)

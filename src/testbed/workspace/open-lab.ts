@@ -37,7 +37,7 @@ const createForLab = (open: Testbed, study: Study, lab: CourseLab, job: Job, onS
   const values = drawValues(study.whole.course.file.variables, study.seed, buildTopology(study.prefix))
   const prepare = async (empty: Testbed): Promise<Testbed> => {
     const goal = { checked: solved, breaksNext: lab.defects !== undefined }
-    const ready = await reachSolvedStart(empty, { solved, labs: [], values, onSolve }, goal, job)
+    const ready = await reachSolvedStart(empty, { solved, labs: [], later: [lab], values, onSolve }, goal, job)
     if (ready === undefined) throw environmentError('workspace-not-ready', { lab: lab.id })
     await providePackages(ready, lab, job)
     await makeDefects(ready, lab, values, job)

@@ -17,7 +17,7 @@ import { judgeLabsOnce } from '../checking/scan.ts'
 import { estimateCrowding } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
-import { providePackages } from '../solving/packages.ts'
+import { downloadAhead, providePackages } from '../solving/packages.ts'
 import { makeDefects } from '../solving/plant.ts'
 import { runText } from '../solving/run-script.ts'
 import { isScriptError, solveSideBySide } from '../solving/side-by-side.ts'
@@ -53,6 +53,8 @@ export const provideSupplies = async (
 }
 
 export interface Start extends StartContents {
+  /** The caller provides the packages of these labs after the start is kept. */
+  readonly later?: readonly CourseLab[]
   readonly onSolve: OnSolve
 }
 
@@ -60,13 +62,14 @@ export interface Start extends StartContents {
 const buildFrom = async (
   open: Testbed,
   base: SolvedStart | undefined,
-  { labs, values, onSolve }: Start,
+  { labs, later = [], values, onSolve }: Start,
   stamps: StartStamps,
   job: Job
 ): Promise<Testbed> => {
   const fresh = requireAllServices(await restoreSnapshot(open, base?.snapshot ?? findPristine(open.manifest), job))
   if (stamps.isOfChallenge) await runText(fresh, 'manuals', keepManuals, nodeNames, {}, job.signal)
   const missing = [...stamps.ofSolved].flatMap(([lab, stamp]) => (base?.stamps.includes(stamp) ? [] : lab))
+  await using _download = downloadAhead(fresh, missing.length === 0 ? [] : [...missing, ...labs, ...later])
   await solveSideBySide(missing, (lab, turns) =>
     applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task), turns })
   )
