@@ -204,7 +204,7 @@ export const commands: readonly CommandDefinition[] = [
       {
         syntax: 'list',
         help: 'snapshotList',
-        load: async () => (await import('./commands/snapshot.ts')).list
+        load: async () => (await import('./commands/snapshot-list.ts')).run
       },
       {
         syntax: 'restore <snapshot>',

@@ -28,10 +28,9 @@ export const groupCommands = (
   definitions: readonly CommandDefinition[]
 ): readonly (readonly [CommandDefinition, Group | undefined])[] => {
   const places = (groups[parent] ?? []).flatMap(([group, names]) => names.split(' ').map((name) => ({ name, group })))
-  const placeOf = ({ syntax }: CommandDefinition): number => {
-    const index = places.findIndex(({ name }) => name === syntax.split(' ')[0])
-    return index === -1 ? places.length - 1 : index
-  }
+  const indexes = new Map(places.map(({ name }, index) => [name, index]))
+  const placeOf = ({ syntax }: CommandDefinition): number =>
+    indexes.get(syntax.split(' ')[0] ?? '') ?? places.length - 1
   return definitions
     .toSorted((one, other) => placeOf(one) - placeOf(other))
     .map((one) => [one, places[placeOf(one)]?.group])

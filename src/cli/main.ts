@@ -85,6 +85,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     messages,
     invocation: getInvocation,
     columns: () => getWindowSize(stdout).columns,
+    firstWord: rest[0],
     print: (text) => output.print(text.replace(/\n$/, '')),
     execute: async (handler, parameters, options, files) => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }

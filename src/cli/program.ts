@@ -14,6 +14,8 @@ interface ProgramOptions {
   /** Returns the command that a person types for `quorate`, such as `npm start --`. */
   readonly invocation: () => string
   readonly columns: () => number
+  /** If this word of the call names a command, no other command is defined, which shortens the start. */
+  readonly firstWord?: string | undefined
   /** Prints help texts. */
   readonly print: (text: string) => void
   /** Runs the command that was called. */
@@ -47,7 +49,7 @@ const listNamedFiles = ({ use = 'read', options = [] }: CommandDefinition, comma
 }
 
 /** Makes commander's parser from the tables of commands and global options, with help in the user's language. */
-export const buildProgram = ({ messages, invocation, columns, print, execute }: ProgramOptions): Command => {
+export const buildProgram = ({ messages, invocation, columns, firstWord, print, execute }: ProgramOptions): Command => {
   const texts = messages.cli
   const program = new Command('quorate')
 
@@ -96,7 +98,9 @@ export const buildProgram = ({ messages, invocation, columns, print, execute }: 
     .version(version, '-V, --version', texts.options.version)
     .enablePositionalOptions()
   for (const option of globalOptions) program.addOption(optionOf(option))
-  for (const definition of groupCommands(program.name(), commands)) define(program, definition)
+  const called = commands.filter((definition) => nameOf(definition) === firstWord)
+  for (const definition of groupCommands(program.name(), called.length > 0 ? called : commands))
+    define(program, definition)
   return program
 }
 

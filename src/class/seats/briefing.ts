@@ -85,7 +85,7 @@ export const briefDesk = async (
   more: Pick<Briefing, 'isRebuilding'> = {}
 ): Promise<void> => {
   // The cache may still have labs or hints that the course of the desks has lost.
-  await desk.run(`rm -f ${deskHome.cache}/course-*.json`)
+  await desk.run(`rm -f ${deskHome.cache}/course-*`)
   const briefing = { ...(await buildBriefing(open, learner, own)), ...more }
   await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(briefing))]])
   await putMessages(desk, locateFetchedDesk(open.home, learner))

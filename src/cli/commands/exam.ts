@@ -9,7 +9,7 @@ import { type ExamState, findPresentExam } from '../../progress/study/schedule.t
 import { openStudy, type Study } from '../../progress/study/study.ts'
 import { wrapText } from '../../render/terminal/wrap.ts'
 import { beginExam, endExam, isExamOpen } from '../../testbed/exam/exam.ts'
-import { requireManifest } from '../../testbed/machines/session.ts'
+import { requireManifest } from '../../testbed/machines/require-manifest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { tellSolving } from '../machines/switch.ts'
 import { askLine, confirm, discardTypedKeys } from '../output/confirm.ts'

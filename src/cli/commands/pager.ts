@@ -3,7 +3,7 @@ import { buildTopology, hostPorts } from '../../base/topology.ts'
 import { removeFile } from '../../progress/store/files.ts'
 import { ensureHostServices, readHostServices } from '../../testbed/host-services/host-services.ts'
 import { isOpen, type Page, readPager } from '../../testbed/host-services/pager.ts'
-import { requireManifest } from '../../testbed/machines/session.ts'
+import { requireManifest } from '../../testbed/machines/require-manifest.ts'
 import type { CommandHandler } from '../context.ts'
 import { formatTable } from '../output/table.ts'
 

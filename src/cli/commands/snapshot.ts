@@ -1,12 +1,9 @@
-import { listWork } from '../../progress/score/work.ts'
-import { checkAct, checkNewName, isUndoPoint, type SnapshotAct } from '../../progress/snapshots/snapshot-names.ts'
+import { checkAct, checkNewName, type SnapshotAct } from '../../progress/snapshots/snapshot-names.ts'
 import { findShownContents, isOfHomework } from '../../progress/snapshots/timeline.ts'
 import { isHomeworkId } from '../../progress/store/workspace-id.ts'
-import { describeWorkspaces } from '../../progress/study/overview.ts'
 import { openStudy } from '../../progress/study/study.ts'
 import { findLastLab } from '../../progress/study/workspace.ts'
-import { requireManifest } from '../../testbed/machines/session.ts'
-import { summarizeSnapshots } from '../../testbed/machines/status.ts'
+import { requireManifest } from '../../testbed/machines/require-manifest.ts'
 import { describeContents } from '../../testbed/rollback/question.ts'
 import { actOnSnapshot } from '../../testbed/rollback/snapshot-acts.ts'
 import { deleteWorkspace, requireParkedWorkspace, withSwitch } from '../../testbed/workspace/switch.ts'
@@ -14,37 +11,6 @@ import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 import { switchForLab } from '../machines/switch.ts'
 import { confirm } from '../output/confirm.ts'
-import { formatTable } from '../output/table.ts'
-
-/** Runs `quorate snapshot list`. */
-export const list: CommandHandler<[]> = async (context) => {
-  const { messages, locale, paint } = context
-  const manifest = await requireManifest(context.lab)
-  const study = await openStudy(context.home, context.courseFolder)
-  const { course, timeline } = study
-  if (context.json) {
-    const withContents = <T extends { readonly name: string }>(summary: T) => {
-      const milestone = timeline.milestones.find(({ name }) => name === summary.name)
-      const holds = findShownContents(milestone)
-      return { ...summary, from: milestone?.holds?.from, holds: holds && listWork(course, holds) }
-    }
-    const undo = manifest.snapshots
-      .filter(isUndoPoint)
-      .map(({ name, createdAt, before }) => ({ name, createdAt, before }))
-    context.printJson({ snapshots: summarizeSnapshots(manifest).map(withContents), undo: undo.map(withContents) })
-    return 0
-  }
-  const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
-  const rows = timeline.milestones.map((milestone) => [
-    milestone.name,
-    time.format(new Date(milestone.createdAt)),
-    describeContents(course, findShownContents(milestone), messages) +
-      (milestone.before ? paint('quiet', ` · ${messages.rollback.before(milestone.before)}`) : '')
-  ])
-  context.print(rows.length === 0 ? messages.cli.snapshot.none : formatTable(rows).join('\n'))
-  for (const line of describeWorkspaces(study, messages)) context.remark(line)
-  return 0
-}
 
 const act = async (context: CliContext, kind: SnapshotAct['kind'], name: string): Promise<number> => {
   const texts = context.messages.cli.snapshot

@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto'
-import { readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { callError } from '../../base/errors.ts'
-import { writePrivateFile } from '../../base/files/private-file.ts'
 import type { Course } from '../course.ts'
+import { readCachedCourse, writeCachedCourse } from './cache.ts'
 import { prepareProblemsForDisplay } from './problem.ts'
 import {
   type CourseBytes,
@@ -21,11 +20,6 @@ export interface CourseCache {
   readonly version: string
 }
 
-interface CachedCourse {
-  readonly digest: string
-  readonly course: Course
-}
-
 /**
  * Reads and validates a course. Because that takes some hundred milliseconds, a valid course is cached as JSON with the
  * digest of its files.
@@ -37,16 +31,16 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
   const digest = hashCourse(bytes, cache?.version)
   // The tests make hundreds of homes, and let them share one cache.
   const cacheFolder = cache && (process.env['QUORATE_COURSE_CACHE'] || cache.folder)
-  const file = cacheFolder && join(cacheFolder, `course-${sha256(`${resolve(folder)} ${folder}`).slice(0, 16)}.json`)
-  const kept = file === undefined ? undefined : await readCache(file)
-  if (kept?.digest === digest) return kept.course
+  const file = cacheFolder && join(cacheFolder, `course-${sha256(`${resolve(folder)} ${folder}`).slice(0, 16)}.jsonl`)
+  const kept = file === undefined ? undefined : readCachedCourse(file, digest)
+  if (kept !== undefined) return kept
 
   const sources = await decodeSources(bytes)
   requireCourse(sources)
   const { parseCourse } = await import('./parse.ts')
   const { course, problems } = parseCourse(sources)
   if (course === undefined) throw callError('course-broken', { problems: prepareProblemsForDisplay(problems) })
-  if (file !== undefined) await writeCache(file, { digest, course })
+  if (file !== undefined) await writeCachedCourse(file, digest, course)
   return course
 }
 
@@ -83,16 +77,3 @@ const hashCourse = ({ folder, files, labs }: CourseBytes, version: string | unde
     else hash.update(JSON.stringify(content))
   return hash.digest('hex')
 }
-
-const readCache = async (file: string): Promise<CachedCourse | undefined> => {
-  try {
-    const kept: CachedCourse = JSON.parse(await readFile(file, 'utf8'))
-    return kept
-  } catch {
-    return undefined
-  }
-}
-
-/** The course works without the cache, for example on a full disk. */
-const writeCache = (file: string, kept: CachedCourse): Promise<void> =>
-  writePrivateFile(file, JSON.stringify(kept), { fsync: false }).catch(() => undefined)

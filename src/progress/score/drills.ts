@@ -4,11 +4,11 @@ import { scoreRun } from '../../checks/drills/score.ts'
 import type { Course } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { getOnlyItemId, listGradedDrills, type Part } from '../../course/grading/parts.ts'
-import { roundToHundredths } from '../../course/grading/weights.ts'
 import { findCountedRun, listBrokenOff, listRuns } from '../drills/runs.ts'
 import type { JournalLine } from '../journal/journal-line.ts'
+import { countDrill } from './count-drill.ts'
 import type { Credit } from './grade.ts'
-import { applyReductions, type CreditRules, listReductions } from './reductions.ts'
+import { type CreditRules } from './reductions.ts'
 
 type DrillFinding =
   /** The run that counts has no recording, or a recording that was changed. */
@@ -35,17 +35,6 @@ export const listCountedRecordings = (
     ({ run, drill }) =>
       (listGradedDrills(course).includes(drill) || isGone(drill)) && run === findCountedRun(course, runs, drill)?.run
   )
-}
-
-/** Counts the points of a drill's run, whose `score` is between 0 and 100. */
-export const countDrill = (
-  rules: CreditRules,
-  part: Part,
-  { at, score }: { readonly at: string; readonly score: number }
-): Pick<Credit, 'points' | 'credit' | 'reductions'> => {
-  const points = roundToHundredths((part.points * score) / 100)
-  const reductions = points === 0 ? [] : listReductions(rules, part, { at, hints: 0, isSolved: false })
-  return { points, credit: applyReductions(points, reductions), reductions }
 }
 
 /**

@@ -7,7 +7,7 @@ import { findCountedRun, listRuns } from '../drills/runs.ts'
 import type { JournalLine } from '../journal/journal-line.ts'
 import type { Briefing } from '../store/classroom.ts'
 import { gradeChallenges } from './challenges.ts'
-import { countDrill } from './drills.ts'
+import { countDrill } from './count-drill.ts'
 import type { LabProgress } from './progress.ts'
 import { extractScreenRules } from './reductions.ts'
 

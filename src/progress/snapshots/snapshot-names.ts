@@ -107,3 +107,15 @@ export const findFreeName = (lab: string, taken: readonly string[]): string => {
     if (!taken.includes(name)) return name
   }
 }
+
+export interface SnapshotSummary {
+  readonly name: string
+  readonly createdAt: string
+  readonly lab?: string
+}
+
+/** Lists the snapshots without the undo points, oldest first. */
+export const summarizeSnapshots = (manifest: TestbedManifest): SnapshotSummary[] =>
+  manifest.snapshots
+    .filter((snapshot) => !isUndoPoint(snapshot))
+    .map(({ name, createdAt, lab }) => ({ name, createdAt, ...(lab === undefined ? {} : { lab }) }))

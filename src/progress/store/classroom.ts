@@ -55,27 +55,29 @@ export const noteFailedCommand = (home: Home, failed: FailedCommand | undefined)
 /** While the instructor watches, the instructor's program renews its note within this many milliseconds. */
 export const watchedFor = 15_000
 
-const briefingSchema = z.object({
-  /** The instructor redoes the learner's homework on new controllers. */
-  isRebuilding: z.literal(true).optional(),
-  /** The heading of a grade shows this id of the learner. */
-  student: z.string().optional(),
-  /** This exam is taken on this desk. */
-  exam: z.string().optional(),
-  /** The instructor has reopened this exam, and the learner can continue it up to the time `until`. */
-  reopened: z
-    .object({
-      exam: z.string(),
-      sitting: z.int(),
-      minutes: z.number(),
-      until: z.iso.datetime()
-    })
-    .optional(),
-  extraMinutes: z.number().default(0),
-  /** This object has the learner's own deadline for each lab. */
-  due: z.record(z.string(), z.string()).default({}),
-  excused: z.array(z.string()).default([])
-})
+const briefingSchema = z.lazy(() =>
+  z.object({
+    /** The instructor redoes the learner's homework on new controllers. */
+    isRebuilding: z.literal(true).optional(),
+    /** The heading of a grade shows this id of the learner. */
+    student: z.string().optional(),
+    /** This exam is taken on this desk. */
+    exam: z.string().optional(),
+    /** The instructor has reopened this exam, and the learner can continue it up to the time `until`. */
+    reopened: z
+      .object({
+        exam: z.string(),
+        sitting: z.int(),
+        minutes: z.number(),
+        until: z.iso.datetime()
+      })
+      .optional(),
+    extraMinutes: z.number().default(0),
+    /** This object has the learner's own deadline for each lab. */
+    due: z.record(z.string(), z.string()).default({}),
+    excused: z.array(z.string()).default([])
+  })
+)
 export type Briefing = z.infer<typeof briefingSchema>
 
 /** The briefing only informs the learner. Grades use the instructor's own files. */

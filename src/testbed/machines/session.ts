@@ -1,5 +1,4 @@
-import { isInDesk } from '../../base/desk.ts'
-import { callError, environmentError } from '../../base/errors.ts'
+import { environmentError } from '../../base/errors.ts'
 import type { Job } from '../../base/job.ts'
 import type { Engine } from '../../engines/engine.ts'
 import type { EngineKind } from '../../engines/engines.ts'
@@ -7,9 +6,8 @@ import { noteActivity } from '../../progress/store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../../progress/store/drill.ts'
 import { refuseDuringGrade } from '../../progress/store/grading.ts'
 import type { Home } from '../../progress/store/home.ts'
-import { ensureLearner } from '../../progress/store/learner.ts'
 import { acquireLock, findHolder, type Lock } from '../../progress/store/lock.ts'
-import { getTestbedIdentity, readManifest, type TestbedManifest } from '../../progress/store/manifest.ts'
+import { getTestbedIdentity } from '../../progress/store/manifest.ts'
 import { readPending } from '../../progress/store/pending.ts'
 import { readSettling, waitUntilSettled } from '../../progress/store/settling.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
@@ -20,6 +18,7 @@ import { recoverTestbed } from '../snapshots/recover.ts'
 import { isRollbackDue, restoreReturnPoint, type StateIntent } from '../snapshots/rollback.ts'
 import { noteOwner } from './lost.ts'
 import { requireOwnTestbed } from './ownership.ts'
+import { requireManifest } from './require-manifest.ts'
 
 export type Connect = (kind: EngineKind) => Promise<Engine>
 
@@ -40,17 +39,6 @@ export interface TestbedContext {
 export interface TestbedHandle extends Testbed, AsyncDisposable {
   /** The value is true if the work of an interrupted command had to be finished first. */
   readonly hasRecovered: boolean
-}
-
-/** Reads the manifest. @throws environment error `lab-absent`, or call error `lab-elsewhere` for another engine */
-export const requireManifest = async ({ home, engine }: TestbedContext): Promise<TestbedManifest> => {
-  const manifest = await readManifest(home)
-  if (manifest === undefined && isInDesk()) await ensureLearner(home)
-  if (manifest === undefined) throw environmentError('lab-absent', {})
-  if (engine !== undefined && engine !== manifest.engine) {
-    throw callError('lab-elsewhere', { engine: manifest.engine, asked: engine })
-  }
-  return manifest
 }
 
 /**

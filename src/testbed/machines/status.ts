@@ -2,9 +2,9 @@ import type { Release } from '../../base/release.ts'
 import { nodeNames } from '../../base/topology.ts'
 import type { ControllerStatus } from '../../engines/engine.ts'
 import type { EngineKind } from '../../engines/engines.ts'
-import { isUndoPoint } from '../../progress/snapshots/snapshot-names.ts'
+import { type SnapshotSummary, summarizeSnapshots } from '../../progress/snapshots/snapshot-names.ts'
 import type { Home } from '../../progress/store/home.ts'
-import { getTestbedIdentity, readManifest, type TestbedManifest } from '../../progress/store/manifest.ts'
+import { getTestbedIdentity, readManifest } from '../../progress/store/manifest.ts'
 import type { Pending } from '../../progress/store/pending.ts'
 import { readUnfinishedAction } from '../../progress/store/unfinished.ts'
 import { readFencing } from '../host-services/fencing.ts'
@@ -13,7 +13,8 @@ import { getServicePaths } from '../host-services/paths.ts'
 import type { PowerAction } from '../host-services/servers/power.ts'
 import { requireOwnTestbed } from './ownership.ts'
 import { findDebianRelease } from './release.ts'
-import { requireManifest, type TestbedContext } from './session.ts'
+import { requireManifest } from './require-manifest.ts'
+import { type TestbedContext } from './session.ts'
 
 /** `status --json` prints this document, with a version added. */
 export interface StatusDocument {
@@ -28,23 +29,11 @@ export interface StatusDocument {
   readonly fencing: readonly Pick<PowerAction, 'at' | 'controller' | 'action' | 'by' | 'outcome'>[]
 }
 
-export interface SnapshotSummary {
-  readonly name: string
-  readonly createdAt: string
-  readonly lab?: string
-}
-
 export interface TestbedStatus {
   readonly document: StatusDocument
   /** This operation was interrupted, and the next command on the machines finishes it. */
   readonly pending: Pending['action'] | undefined
 }
-
-/** Lists the snapshots without the undo points, oldest first. */
-export const summarizeSnapshots = (manifest: TestbedManifest): SnapshotSummary[] =>
-  manifest.snapshots
-    .filter((snapshot) => !isUndoPoint(snapshot))
-    .map(({ name, createdAt, lab }) => ({ name, createdAt, ...(lab === undefined ? {} : { lab }) }))
 
 export const getTestbedState = (machines: readonly ControllerStatus[]): StatusDocument['lab'] => {
   const all = (state: ControllerStatus['state']): boolean => machines.every((machine) => machine.state === state)

@@ -6,7 +6,8 @@ import { createManifest, writeManifest } from '../../../src/progress/store/manif
 import { destroyTestbed } from '../../../src/testbed/machines/destroy.ts'
 import { findLostTestbeds, noteOwner, removeLostTestbed } from '../../../src/testbed/machines/lost.ts'
 import { requireOwnTestbed } from '../../../src/testbed/machines/ownership.ts'
-import { openTestbed, requireManifest, type TestbedContext } from '../../../src/testbed/machines/session.ts'
+import { requireManifest } from '../../../src/testbed/machines/require-manifest.ts'
+import { openTestbed, type TestbedContext } from '../../../src/testbed/machines/session.ts'
 import { folderWith } from '../../support/folder.ts'
 
 /** A home with a lab, and an empty one on the same engine. */

@@ -9,7 +9,8 @@ import {
   writeRecording
 } from '../../../course/recordings.ts'
 import type { Study } from '../../../progress/study/study.ts'
-import { requireManifest, type TestbedContext, withTestbed } from '../../../testbed/machines/session.ts'
+import { requireManifest } from '../../../testbed/machines/require-manifest.ts'
+import { type TestbedContext, withTestbed } from '../../../testbed/machines/session.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
 import { type DrillProof, nameRehearsal, planRehearsals, type Rehearsal, rehearseRun } from '../prove-drills.ts'
 import type { RehearsalRecording } from './format.ts'
