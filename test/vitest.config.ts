@@ -48,7 +48,7 @@ const alone = 'test/tui/soak.test.ts'
 const endToEndLimit = 15 * 60_000
 
 /** By default one core is left free, which is half of a small machine. Many tests wait for a timer, a program or a controller. */
-const maxWorkers = availableParallelism() + 2
+const maxWorkers = availableParallelism() + 1
 
 const withoutControllers = {
   env: {

@@ -2,10 +2,10 @@ import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compareCourses, findKeptCourse, keepCourse } from '../../src/class/course.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { examOf } from '../course/with-grading.ts'
 import { folderWith } from '../support/folder.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 describe('the course of a class', () => {
   it('is a copy that outlasts its folder, and is replaced as a whole', async () => {
@@ -32,7 +32,7 @@ describe('the course of a class', () => {
   })
 
   it('names the exams that change, and needs no consent only for new ones', async () => {
-    const course = await loadCourse('labs')
+    const course = await loadSharedCourse('labs')
     const exam = { id: 'midterm', labs: ['ntp'], opens: 'a', closes: 'b', minutes: 60, taught: true }
     const having = (...exams: (typeof exam)[]) => ({
       ...course,
@@ -49,7 +49,7 @@ describe('the course of a class', () => {
   })
 
   it('is compared with the next one by what learners would notice', async () => {
-    const course = await loadCourse('labs')
+    const course = await loadSharedCourse('labs')
     expect(compareCourses(course, course)).toBeUndefined()
     const next = {
       ...course,

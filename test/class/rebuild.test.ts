@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { planRebuild } from '../../src/class/rebuild.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import type { JournalLine } from '../../src/progress/journal/journal-line.ts'
 import { requireCourseLab } from '../../src/progress/study/study.ts'
 import { inMinutes, withKeys } from '../course/with-grading.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const line = (event: object) => ({ at: '2027-01-01T00:00:00.000Z', previous: '', ...event }) as JournalLine
 const tasksOf = (lab: string) => requireCourseLab(course, lab).tasks.map(({ id }) => id)
 const passing = (lab: string, tasks = tasksOf(lab)) => {

@@ -30,6 +30,7 @@ import { inMinutes } from '../course/with-grading.ts'
 import { partOf } from '../grading/lab.ts'
 import { writeSmallCourse } from '../on-request/class/crash/crash.ts'
 import { folderWith } from '../support/folder.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 const { signal } = new AbortController()
 
@@ -179,7 +180,7 @@ it('an exception for a learner who has left is no mistake, but one with a mistyp
   writeFileSync(join(home.folder, 'class', 'adjustments.yaml'), entries.join(''))
   const { problems } = await readClassAdjustments(
     { home, register: await requireClass(home) },
-    await loadCourse('labs')
+    await loadSharedCourse('labs')
   )
   expect(problems.map((problem) => problem.render(en).message)).toEqual([expect.stringContaining('line 2')])
 })

@@ -7,13 +7,13 @@ import type { CheckReport, CheckResult, LabResult } from '../../src/checks/judge
 import { formatClosing } from '../../src/cli/check/check-closing.ts'
 import { formatScreen } from '../../src/cli/check/check-screen.ts'
 import { formatFullReport } from '../../src/cli/check/check-text.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
 import { deviates, differs, logs } from '../checks/wording/plain.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const columns = 80
 const context = {
   messages: await loadMessages('en'),

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { isExperiment } from '../../src/course/course.ts'
 import { drawDefects } from '../../src/course/defects.ts'
 import { findCodeBlocks, readLesson } from '../../src/course/lesson/lesson.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
 import { submissionSchema } from '../../src/grading/submission/submission.ts'
 import { computeProgress } from '../../src/progress/score/progress.ts'
 import { requireCourseLab } from '../../src/progress/study/study.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const [capstone, takeover] = [requireCourseLab(course, 'capstone'), requireCourseLab(course, 'takeover')]
 
 describe('the capstone and its short form', () => {

@@ -18,10 +18,11 @@ import { getMistakeScript } from '../../src/course/scripts.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { listTitledParts } from '../../src/progress/score/parts.ts'
 import { requireCourseLab } from '../../src/progress/study/study.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 import { copyFirstLabs } from './first-labs.ts'
 import { courseWith, openExam } from './with-grading.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const withSheet = course.labs.filter((lab) => listLabChallenges(lab).length > 0)
 const [memcached, galera] = [requireCourseLab(course, 'memcached'), requireCourseLab(course, 'galera')]
 

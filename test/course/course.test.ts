@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { type CourseLab, listNeededLabs, listPackageSets } from '../../src/course/course.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const labOf = (id: string): CourseLab => {
   const lab = course.labs.find((candidate) => candidate.id === id)
   if (lab === undefined) throw new Error(`no lab ${id}`)

@@ -1,13 +1,13 @@
 // A learner who knows nothing must not find the right choice by its words or its length.
 
 import { describe, expect, it } from 'vitest'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { locales } from '../../src/i18n/messages.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 type Choices = readonly { readonly text: string; readonly correct: boolean }[]
 type Cue = (text: string, all: Choices) => boolean
 
-const { labs } = await loadCourse('labs')
+const { labs } = await loadSharedCourse('labs')
 
 /** How far the right choices with a cue are from their number by chance, in standard deviations. */
 const strengthOf = (questions: readonly Choices[], cue: Cue): number => {

@@ -11,6 +11,7 @@ import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 import { courseWith, linkLabs, openExam } from './with-grading.ts'
 
 const linkedWith = (grading: string) => courseWith(grading, linkLabs)
@@ -60,7 +61,7 @@ describe('an exam', () => {
   })
 
   it('draws one mistake of like difficulty for each learner, and not the same for all', async () => {
-    for (const lab of (await loadCourse('labs')).labs.filter(({ repairs }) => repairs?.length)) {
+    for (const lab of (await loadSharedCourse('labs')).labs.filter(({ repairs }) => repairs?.length)) {
       const drawn = Array.from({ length: 60 }, (_, seed) =>
         drawExamRepairs([lab], { seed: `${seed}`, release: 13 }).flat()
       ).flat()
@@ -72,7 +73,7 @@ describe('an exam', () => {
   })
 
   it('has another value for each variable of the course, and the same password of the BMC', async () => {
-    const { variables } = (await loadCourse('labs')).file
+    const { variables } = (await loadSharedCourse('labs')).file
     const topology = buildTopology('10.77')
     await fc.assert(
       fc.property(fc.string({ minLength: 1 }), (seed) => {

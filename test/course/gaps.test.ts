@@ -3,7 +3,7 @@ import { prepareShownSection } from '../../src/course/lesson/gaps.ts'
 import { findNextHint } from '../../src/course/lesson/hints.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
 import { lintGaps } from '../../src/course/lint/lint-markers.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 const text = (en: string) => ({ en, 'zh-CN': en })
 const task = { id: 'one', title: text('One'), hints: [text('What'), text('Where'), text('Idea')] }
@@ -46,7 +46,7 @@ describe('what a lesson leaves to the learner', () => {
   })
 
   it('is something in every task from galera on, and a whole block in the last task of each lab', async () => {
-    const { labs } = await loadCourse('labs')
+    const { labs } = await loadSharedCourse('labs')
     for (const lab of labs.slice(labs.findIndex(({ id }) => id === 'galera')).filter((one) => !one.standalone)) {
       const sections = (await readLesson(lab, 'en')).filter((one) => one.task !== undefined)
       const complete = sections.filter((one) => prepareShownSection(one, lab.tasks).markdown === one.markdown)

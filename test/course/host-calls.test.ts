@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { parseHostCalls } from '../../src/course/lesson/host-calls.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 describe('a block for the lab host', () => {
   it('can be run by the UI in every built-in lesson', async () => {
-    const lessons = await Promise.all((await loadCourse('labs')).labs.map((lab) => readLessonText(lab, 'en')))
+    const lessons = await Promise.all((await loadSharedCourse('labs')).labs.map((lab) => readLessonText(lab, 'en')))
     const blocks = lessons.flatMap(findCodeBlocks).filter(({ info }) => info === 'host')
     expect(blocks.length).toBeGreaterThan(30)
     expect(blocks.filter(({ text }) => parseHostCalls(text) === undefined)).toEqual([])

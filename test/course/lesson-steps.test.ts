@@ -4,9 +4,9 @@ import { fillGaps, hideAnswers } from '../../src/course/lesson/gaps.ts'
 import { findCodeBlocks, parseLesson, readLesson, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { parseSteps, readPages } from '../../src/course/lesson/lesson-steps.ts'
 import { lintInstructions } from '../../src/course/lint/lint-code.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { renderDocument } from '../../src/render/markdown/render.ts'
 import { createPaint } from '../../src/render/terminal/paint.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 const block = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n`
 
@@ -100,26 +100,29 @@ describe('lint', () => {
     expect(problemsOf('<!-- verify run each: true -->', 'lesson.zh-CN.md')).toEqual(['1 instruction-in-translation']))
 })
 
-describe.each((await loadCourse('labs')).labs.map((lab) => [lab.id, lab] as const))('the lesson of %s', (_, lab) => {
-  it('is run with the text that the UI types', async () => {
-    const page = { columns: 80, paint: createPaint(false, true) }
-    const typed = (await readLesson(lab, 'en')).flatMap(({ markdown }) =>
-      renderDocument(fillGaps(markdown), page).code.flatMap(({ kind, text }) => (kind === 'sh' ? text : []))
-    )
-    const steps = (await readPages(lab)).flatMap(({ steps }) => steps)
-    expect(typed).toEqual(
-      expect.arrayContaining(steps.flatMap((step) => (step.kind === 'block' ? fillGaps(step.text) : [])))
-    )
-  })
+describe.each((await loadSharedCourse('labs')).labs.map((lab) => [lab.id, lab] as const))(
+  'the lesson of %s',
+  (_, lab) => {
+    it('is run with the text that the UI types', async () => {
+      const page = { columns: 80, paint: createPaint(false, true) }
+      const typed = (await readLesson(lab, 'en')).flatMap(({ markdown }) =>
+        renderDocument(fillGaps(markdown), page).code.flatMap(({ kind, text }) => (kind === 'sh' ? text : []))
+      )
+      const steps = (await readPages(lab)).flatMap(({ steps }) => steps)
+      expect(typed).toEqual(
+        expect.arrayContaining(steps.flatMap((step) => (step.kind === 'block' ? fillGaps(step.text) : [])))
+      )
+    })
 
-  it('has no block that goes on after a failed test of a file', async () => {
-    const test = /^(?:haproxy -c|promtool check|amtool check|corosync -t|nft -c)\b/
-    for (const { info, text } of findCodeBlocks(await readLessonText(lab, 'en'))) {
-      for (const line of text.split('\n').filter((one) => test.test(one))) {
-        // Bash does not stop a block at a failure before && or ||.
-        expect(line).not.toMatch(/&&|\|\||;/)
-        expect(info, line).not.toContain('keep-going')
+    it('has no block that goes on after a failed test of a file', async () => {
+      const test = /^(?:haproxy -c|promtool check|amtool check|corosync -t|nft -c)\b/
+      for (const { info, text } of findCodeBlocks(await readLessonText(lab, 'en'))) {
+        for (const line of text.split('\n').filter((one) => test.test(one))) {
+          // Bash does not stop a block at a failure before && or ||.
+          expect(line).not.toMatch(/&&|\|\||;/)
+          expect(info, line).not.toContain('keep-going')
+        }
       }
-    }
-  })
-})
+    })
+  }
+)

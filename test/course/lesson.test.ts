@@ -8,8 +8,9 @@ import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
 import { locales } from '../../src/i18n/messages.ts'
 import { measureWidth } from '../../src/render/terminal/cells.ts'
 import { layOutLab, layOutPanes } from '../../src/tui/lab/pane-layout.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
-const { file, labs } = await loadCourse('labs')
+const { file, labs } = await loadSharedCourse('labs')
 
 describe('a lesson', () => {
   it('is cut where a task begins, without the mark', () => {

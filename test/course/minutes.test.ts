@@ -3,9 +3,9 @@ import { labRecordingSchema } from '../../src/authoring/proofs/recording/format.
 import { isOfQuestions } from '../../src/course/course.ts'
 import { readLessonText } from '../../src/course/lesson/lesson.ts'
 import { estimateMinutes } from '../../src/course/lesson/minutes.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { getLabRecordingsFolder, listRecordingNames, readRecording } from '../../src/course/recordings.ts'
 import type { Question } from '../../src/course/schema/question.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 const text = { en: 'Text', 'zh-CN': '文字' }
 const guess: Question = { id: 'guess', points: 0, kind: 'choice', question: text, choices: [] }
@@ -33,7 +33,7 @@ describe('the minutes of a lesson', () => {
   })
 })
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 
 describe.each(course.labs)('the lab $id', (lab) => {
   it('states the minutes of its lesson, unless that lesson has no commands to record', async () => {

@@ -4,8 +4,8 @@ import { gap, hideAnswers } from '../../src/course/lesson/gaps.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { listOutcomes, listPredictions, showPredictions } from '../../src/course/lesson/predictions.ts'
 import { lintPredictions, outlinePredictions } from '../../src/course/lint/lint-markers.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import type { Question } from '../../src/course/schema/question.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 const text = { en: 'Text', 'zh-CN': '文字' }
 const questionWith = (id: string, points: number): Question => ({
@@ -60,7 +60,7 @@ describe('the markers of a prediction', () => {
   ])('are checked by lint: %j', (lines, problems) => expect(lint(lines)).toEqual(problems))
 })
 
-const { labs } = await loadCourse('labs')
+const { labs } = await loadSharedCourse('labs')
 
 describe.each(['galera', 'pacemaker', 'haproxy', 'keystone'])('the predictions of %s', (id) => {
   const lab = labs.find((candidate) => candidate.id === id) ?? expect.unreachable()

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { buildTopology } from '../../src/base/topology.ts'
 import { evaluateFormula, parseFormula } from '../../src/course/formula.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { judgeAnswer } from '../../src/course/quiz.ts'
 import { drawValues, fillText, type Values } from '../../src/course/variables.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
-const { file, labs } = await loadCourse('labs')
+const { file, labs } = await loadSharedCourse('labs')
 const learners = Array.from({ length: 60 }, (_, index) =>
   drawValues(file.variables, `learner-${index}`, buildTopology('10.77'))
 )

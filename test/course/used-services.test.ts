@@ -4,9 +4,10 @@ import { type CourseLab, isExperiment } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { listCheckServices, listStepServices } from '../../src/course/used-services.ts'
 import { folderWith } from '../support/folder.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 import { inExam } from './with-grading.ts'
 
-const builtIn = await loadCourse('labs')
+const builtIn = await loadSharedCourse('labs')
 
 const servicesOf = (labs: readonly CourseLab[], id: string) => {
   const check = labs.flatMap((lab) => lab.checks.filter((own) => `${lab.id}.${own.id}` === id))[0]

@@ -8,6 +8,7 @@ import { en } from '../../src/i18n/en/index.ts'
 import { findDoneTasks } from '../../src/progress/score/earned.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { folderWith } from '../support/folder.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 const courseWith = (grading: string, files = {}, title = 'HA'): string =>
   folderWith({
@@ -61,7 +62,7 @@ it('the disk of a seat follows the course, and holds the 13.8 GiB that the sampl
 
 describe('the memory of a seat', () => {
   it('follows from the labs, and is cautious about an unknown one', async () => {
-    const { labs } = await loadCourse('labs')
+    const { labs } = await loadSharedCourse('labs')
     const own = labs.slice(0, 2).map((lab) => ({ ...lab, folder: '/own/01-lab' }))
     expect([labs.slice(0, 8), labs.slice(0, 12), labs, own].map((some) => computeSeatMemory({ labs: some }))).toEqual([
       2.5, 4.5, 5, 5

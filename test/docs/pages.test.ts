@@ -2,7 +2,7 @@ import { existsSync, globSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { loadDrills } from '../../src/course/drills/read.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 import { isChinese, pages, read, tokensIn } from './pages.ts'
 
 /** As GitHub makes it. */
@@ -50,7 +50,7 @@ describe('the docs', () => {
     ['docs/reference/labs-and-weeks.md', 'yes', 'no'],
     ['docs/reference/labs-and-weeks.zh-CN.md', '是', '否']
   ])('%s lists the labs as the course has them', async (page, yes, no) => {
-    const { labs, file } = await loadCourse('labs')
+    const { labs, file } = await loadSharedCourse('labs')
     const rows = labs.map(
       ({ id, minutes, points, needs }) =>
         `| \`${id}\` | ${minutes} | ${points} | ${needs.join(', ') || '-'} | ${file.ungraded?.includes(id) ? no : yes} |`
@@ -59,7 +59,7 @@ describe('the docs', () => {
   })
 
   it('count labs, checks, questions, mistakes and faults as the course has them', async () => {
-    const course = await loadCourse('labs')
+    const course = await loadSharedCourse('labs')
     const count = (key: 'tasks' | 'checks' | 'quiz' | 'mistakes') =>
       course.labs.reduce((sum, lab) => sum + lab[key].length, 0)
     const drills = (await loadDrills(course)).all

@@ -2,7 +2,6 @@ import { createHash, generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { buildTopology, type NodeName, nodeNames } from '../../src/base/topology.ts'
 import { version } from '../../src/base/version.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { toClaimedFacts } from '../../src/grading/hand-in/submit.ts'
 import { loadGradingContext } from '../../src/grading/scoring/grading-context.ts'
@@ -15,6 +14,7 @@ import { upgradeOutput } from '../../src/probes/upgrade-output.ts'
 import type { JournalEvent } from '../../src/progress/journal/journal.ts'
 import { locateHome } from '../../src/progress/store/home.ts'
 import { nonce, onlySections } from '../probes/recorded.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 /** Submissions made of recordings: what controllers really printed on which labs were solved. */
 
@@ -55,7 +55,7 @@ const grading: Promise<GradingContext> = loadGradingContext(
 }))
 export const ownGradingContext = (): Promise<GradingContext> => grading
 
-const { file, labs: allLabs } = await loadCourse('labs')
+const { file, labs: allLabs } = await loadSharedCourse('labs')
 
 /** Seeds of learners whose values are those that memcached was recorded with. */
 const seeds = (function* (): Generator<string, never> {

@@ -3,17 +3,17 @@
 import { describe, expect, it } from 'vitest'
 import { readLabRecordings } from '../../src/authoring/proofs/recording/replay-lab.ts'
 import { buildTopology } from '../../src/base/topology.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { commandMark, joinOutput, splitSteps } from '../../src/probes/output.ts'
 import { resolveStep } from '../../src/probes/probe.ts'
 import { readOutput } from '../../src/probes/read.ts'
 import { listSections, type NamedSection, nameSection, probeIds } from '../../src/probes/registry.ts'
 import { buildScript, buildSection } from '../../src/probes/script.ts'
 import { getSentText, getShownText } from '../../src/probes/shell.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
 const node = 'controller1'
 const nonce = 'c'.repeat(32)
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const recordings = (await Promise.all(course.labs.map((lab) => readLabRecordings(course, lab, 13))))
   .flatMap((byName) => [...byName.values()])
   .filter((recording) => recording !== undefined)

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
 import { listFactChecks } from '../../src/course/course.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { listChallengeRuns } from '../../src/progress/journal/challenges.ts'
 import { appendJournal, readJournal } from '../../src/progress/journal/journal.ts'
 import { readPlaces } from '../../src/progress/store/places.ts'
@@ -9,9 +8,10 @@ import { addToReview } from '../../src/progress/store/reviews.ts'
 import { requireCourseLab } from '../../src/progress/study/study.ts'
 import type { ChallengePlan } from '../../src/testbed/challenge/plan.ts'
 import { enterChallenge, help, passed, scored } from '../progress/journal/challenge-runs.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 import { key, Window } from './window.ts'
 
-const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
+const lab = requireCourseLab(await loadSharedCourse('labs'), 'memcached')
 const allPass = Object.fromEntries(listFactChecks(lab).map(({ id }) => [id, 'pass' as const]))
 
 const openWithFailure = async (kind: ChallengeKind, pause = 500) => {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { appendJournal } from '../../src/progress/journal/journal.ts'
 import { sumPresentTotal } from '../../src/progress/score/total.ts'
 import { type Home, locateHome } from '../../src/progress/store/home.ts'
@@ -9,9 +8,10 @@ import { planToday } from '../../src/testbed/challenge/today.ts'
 import { enterChallenge, passed, wholeRun } from '../progress/journal/challenge-runs.ts'
 import { folderWith } from '../support/folder.ts'
 import { quorate } from '../support/program.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 import { key, Window } from './window.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const day = 24 * 60 * 60_000
 const daysAgo = (days: number): string => new Date(Date.now() - days * day).toISOString()
 const scoredIn = (lab: string) => requireCourseLab(course, lab).quiz.filter(({ points }) => points > 0)

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import type { Course } from '../../src/course/course.ts'
-import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { JournalLine } from '../../src/progress/journal/journal.ts'
 import { listTitledParts } from '../../src/progress/score/parts.ts'
 import { sumPresentTotal } from '../../src/progress/score/total.ts'
 import { withExam } from '../course/with-grading.ts'
+import { loadSharedCourse } from '../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 
 const totalOf = (one: Course, journal: readonly JournalLine[] = []) =>
   sumPresentTotal({ course: one, progress: new Map(), journal, briefing: undefined })

@@ -1,3 +1,4 @@
+import { remember } from '../../base/remember.ts'
 import { escapeUnseen } from '../../base/text/unseen.ts'
 import type { BuiltInId, ProbeId } from '../../probes/registry.ts'
 import {
@@ -127,8 +128,13 @@ export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) =>
     })
   )
 
+const compilePattern = remember(
+  (pattern: string): RegExp => new RegExp(`^${RegExp.escape(pattern).replaceAll('\\*', '[^/]*')}$`),
+  String
+)
+
 export const matchesPattern = (patterns: readonly string[], path: string): boolean =>
-  patterns.some((pattern) => new RegExp(`^${RegExp.escape(pattern).replaceAll('\\*', '[^/]*')}$`).test(path))
+  patterns.some((pattern) => compilePattern(pattern).test(path))
 
 export const isFileOf = (probes: readonly ProbeId[], path: string): boolean =>
   matchesPattern(listPatterns(probes), path)

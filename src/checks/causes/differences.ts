@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { remember } from '../../base/remember.ts'
 import { type ByNode, type NodeName, nodeNames, type Topology } from '../../base/topology.ts'
 import { getProbe, probeIds } from '../../probes/registry.ts'
@@ -114,6 +115,8 @@ export const compareWithOthers = (
   return listPlaces(Object.values(all))
     .filter((place) => isConcerned(place) && nodeNames.every((name) => isDescribed(all[name], place)))
     .flatMap((place) => {
+      if ([first, second].every((name) => isDeepStrictEqual(all[name][place], all[node][place])))
+        return { place, here: [], there: [] }
       const linesOn = (name: NodeName): Lines => toLines(listShared(all[name], place), name, topology)
       const [own, left, right] = [linesOn(node), linesOn(first), linesOn(second)]
       const agreed = left.lines.filter((line) => right.has(line, left))

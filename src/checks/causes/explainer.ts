@@ -12,7 +12,7 @@ import { findLink } from './link.ts'
 import { keepAtBestChecks } from './rank.ts'
 import { hasCause } from './relevance.ts'
 import type { RightSetups } from './right-setups.ts'
-import { listSettings } from './settings.ts'
+import { listSettings, type Setting } from './settings.ts'
 
 export interface Comparison extends Pick<Search, 'topology' | 'values' | 'withoutSecrets'> {
   readonly labs: readonly CourseLab[]
@@ -24,18 +24,25 @@ export interface Comparison extends Pick<Search, 'topology' | 'values' | 'withou
   readonly right?: ReadonlyMap<string, RightSetups>
 }
 
-const readSetups = ({ raw, right, topology }: Comparison, withoutSecrets: (text: string) => string): ByNode<Setup> =>
-  mapNodes((node) => {
+const readSetups = ({ raw, right, topology }: Comparison, withoutSecrets: (text: string) => string): ByNode<Setup> => {
+  // Most files and states are the same on all controllers.
+  const describeRow = remember(
+    (row: RawSetup[number]) => Object.entries(readDescription([row], withoutSecrets)),
+    (row) => row.join('\0')
+  )
+  return mapNodes((node) => {
     const settings = once(() => listSettings(raw[node], withoutSecrets))
-    const known = [...(right?.values() ?? [])].flatMap(({ setups }) => setups.flatMap(({ nodes }) => nodes[node]))
+    const listKnown = (): readonly Setting[] =>
+      [...(right?.values() ?? [])].flatMap(({ setups }) => setups.flatMap(({ nodes }) => nodes[node]))
     return {
       raw: raw[node],
-      description: readDescription(raw[node], withoutSecrets),
+      description: Object.fromEntries(raw[node].flatMap(describeRow)),
       files: listFiles(raw[node], withoutSecrets),
       settings,
-      unknown: once(() => listUnknownSettings(settings(), known, topology))
+      unknown: once(() => listUnknownSettings(settings(), listKnown(), topology))
     }
   })
+}
 
 /** Gives an experiment the evidence of the check that has failed since the experiment ran. */
 const withEvidenceOfLaterCheck = (check: CheckResult, all: readonly CheckResult[]): CheckResult => {

@@ -1,6 +1,6 @@
 // This module finds the evidence for one failed check in the setups of the three controllers, without any rule.
 
-import { remember } from '../../base/remember.ts'
+import { once, remember } from '../../base/remember.ts'
 import { type ByNode, mapNodes, type NodeName, nodeNames, type Topology } from '../../base/topology.ts'
 import type { Values } from '../../course/variables.ts'
 import { type ConfigurationFile, isCutOff, type RawSetup } from '../../probes/setup/setup.ts'
@@ -47,6 +47,13 @@ export interface Search {
   readonly right: RightSetups | undefined
 }
 
+/** Several finders need these results for each controller, so one search computes them once. */
+interface PreparedSearch extends Search {
+  /** Returns the descriptions with only the lines that belong to the failure. */
+  readonly getLinked: () => ByNode<Description>
+  readonly getDeviations: (node: NodeName) => readonly Finding[]
+}
+
 /** Compares with the learner's passed setup if there is one, because that fits better than the right setups. */
 const findDeviations = (node: NodeName, { link, setups, values, lastPass, right }: Search): readonly Finding[] => {
   const { description, settings } = setups[node]
@@ -84,7 +91,7 @@ const pickSettings = (all: readonly Finding[], check: CheckResult): readonly Fin
 }
 
 /** Each finder reads the findings of the finders before it, because a line counts more if an error names it. */
-type Finder = (node: NodeName, check: CheckResult, search: Search) => readonly Finding[]
+type Finder = (node: NodeName, check: CheckResult, search: PreparedSearch) => readonly Finding[]
 
 const findAgainstOthers: Finder = (node, check, search) => {
   const { link, setups, topology, right, lastPass } = search
@@ -96,22 +103,22 @@ const findAgainstOthers: Finder = (node, check, search) => {
   const mayMatter = (place: string): boolean => link.nodes.includes(node) || (!hasCause(check) && mayHarmOthers(place))
   const isCompared = (place: string): boolean =>
     link.hasPlace(place) && mayMatter(place) && !known.some(({ unequal }) => unequal?.includes(place))
-  const deviationsOn = remember((name: NodeName) => findDeviations(name, search), String)
   const isRight = (found: Finding): boolean => {
     const isExpected = !lastPass && known.some(({ nodes }) => nodes[node].some(({ place }) => place === found.place))
-    return link.nodes.some((other) => other !== node) && isOfRightController(node, found, deviationsOn, isExpected)
+    return (
+      link.nodes.some((other) => other !== node) && isOfRightController(node, found, search.getDeviations, isExpected)
+    )
   }
-  const linked = mapNodes((name) => keepLinkedLines(setups[name].description, link))
-  return findOddLines(node, linked, isCompared, topology)
+  return findOddLines(node, search.getLinked(), isCompared, topology)
     .flatMap((found) => separateAdditions(found, setups[node].unknown(), check))
     .filter((found) => found.source === 'addition' || !isRight(found))
 }
 
 const findAgainstPassed: Finder = (node, check, search) => {
   if (!search.link.nodes.includes(node)) return []
-  const all = findDeviations(node, search).flatMap((found) =>
-    separateAdditions(found, search.setups[node].unknown(), check)
-  )
+  const all = search
+    .getDeviations(node)
+    .flatMap((found) => separateAdditions(found, search.setups[node].unknown(), check))
   const isTold = (found: Finding): boolean => {
     const key = makeFindingKey(found.source === 'addition' ? found : { ...found, source: 'others' })
     const told = check.findings?.find((other) => makeFindingKey(other) === key)
@@ -152,7 +159,12 @@ const withoutGuesses = (found: Finding, { setups }: Search): readonly Finding[] 
   return lines.length === 0 ? [] : [{ ...found, lines, omitted: 0 }]
 }
 
-export const findEvidence = (check: CheckResult, search: Search): readonly Finding[] => {
+export const findEvidence = (check: CheckResult, asked: Search): readonly Finding[] => {
+  const search: PreparedSearch = {
+    ...asked,
+    getLinked: once(() => mapNodes((node) => keepLinkedLines(asked.setups[node].description, asked.link))),
+    getDeviations: remember((node: NodeName) => findDeviations(node, asked), String)
+  }
   const findings = [...(check.findings ?? [])]
   // A submission brings the differences that the learner has seen.
   const given = new Set(findings.map(makeFindingKey))

@@ -1,6 +1,6 @@
 // This module tells whether a right setup, or a lesson, has a setting of the learner's.
 
-import { remember } from '../../base/remember.ts'
+import { once } from '../../base/remember.ts'
 import { type NodeName, nodeNames } from '../../base/topology.ts'
 import { fillPlaceholders, findPlaceholders, type Values } from '../../course/variables.ts'
 import type { Setting } from './settings.ts'
@@ -24,13 +24,15 @@ export interface Entry {
   readonly words: Words
 }
 
-export const toEntry = (setting: Setting): Entry => ({
-  setting,
-  block: `${setting.scope} ${setting.heading}`,
-  words: splitWords(normalizeSetting(setting.text))
-})
+/** Each failed check compares the same settings again. */
+const entries = new WeakMap<Setting, Entry>()
 
-const keyOf = ({ block, words }: Entry): string => `${block} ${words}`
+export const toEntry = (setting: Setting): Entry =>
+  entries.getOrInsertComputed(setting, () => ({
+    setting,
+    block: `${setting.scope} ${setting.heading}`,
+    words: splitWords(normalizeSetting(setting.text))
+  }))
 
 /** A reference has the settings of one controller in one right setup, with the learner's addresses. */
 export class Reference {
@@ -38,10 +40,13 @@ export class Reference {
   readonly #blocks: ReadonlyMap<string, readonly Entry[]>
   readonly #isSame: (right: string, word: string) => boolean
   readonly #values: Values
+  readonly #lengthsOfNames = new Map<Entry, number>()
 
   constructor({ values, nodes }: RightSetup, node: NodeName, own: Values) {
     const [from, to] = [`${values['prefix']}.`, `${own['prefix']}.`]
-    this.entries = nodes[node].map((setting) => toEntry({ ...setting, text: setting.text.replaceAll(from, to) }))
+    this.entries = nodes[node].map((setting) =>
+      toEntry(setting.text.includes(from) ? { ...setting, text: setting.text.replaceAll(from, to) } : setting)
+    )
     this.#blocks = Map.groupBy(this.entries, ({ block }) => block)
     this.#isSame = createWordComparer(values, own)
     this.#values = values
@@ -52,16 +57,20 @@ export class Reference {
   }
 
   /** Counts the words that name a setting: one for `bind-address`, two for `option httpchk` beside other options. */
-  readonly lengthOfName = remember((entry: Entry): number => {
-    const others = this.in(entry.block).filter(({ words }) => words.join() !== entry.words.join())
-    const length = entry.words.findIndex((_, at) =>
-      others.every(({ words }) => words.slice(0, at + 1).join() !== entry.words.slice(0, at + 1).join())
-    )
-    return length < 0 ? entry.words.length : length + 1
-  }, keyOf)
+  lengthOfName(entry: Entry): number {
+    return this.#lengthsOfNames.getOrInsertComputed(entry, ({ block, words }) => {
+      const others = this.in(block).filter(
+        (other) => other.words[0] === words[0] && other.words.join() !== words.join()
+      )
+      const length = words.findIndex((_, at) =>
+        others.every((other) => other.words.slice(0, at + 1).join() !== words.slice(0, at + 1).join())
+      )
+      return length < 0 ? words.length : length + 1
+    })
+  }
 
   #begins(right: Entry, { words }: Entry, length: number): boolean {
-    return right.words.slice(0, length).every((word, at) => this.#isSame(word, words[at] ?? ''))
+    return right.words.every((word, at) => at >= length || this.#isSame(word, words[at] ?? ''))
   }
 
   isEqual(right: Entry, own: Entry): boolean {
@@ -87,7 +96,8 @@ export class Reference {
   }
 
   isNamedAlike(right: Entry, own: Entry): boolean {
-    return this.#begins(right, own, this.lengthOfName(right))
+    // The first word decides most comparisons, and the length of a name takes long to find.
+    return this.#begins(right, own, 1) && this.#begins(right, own, this.lengthOfName(right))
   }
 }
 
@@ -104,7 +114,9 @@ export const isHeading = ({ setting: { scope, text } }: Entry, all: readonly Ent
 
 /** @param lines the lines of a lesson, with placeholders */
 export const createLessonMatcher = (lines: readonly string[], values: Values): ((entry: Entry) => boolean) => {
-  const fillable = lines.filter((line) => findPlaceholders(line).every((name) => name in values))
-  const known = new Set(fillable.map((line) => splitWords(normalizeSetting(fillPlaceholders(line, values))).join()))
-  return ({ words }) => known.has(words.join())
+  const listKnown = once(() => {
+    const fillable = lines.filter((line) => findPlaceholders(line).every((name) => name in values))
+    return new Set(fillable.map((line) => splitWords(normalizeSetting(fillPlaceholders(line, values))).join()))
+  })
+  return ({ words }) => listKnown().has(words.join())
 }

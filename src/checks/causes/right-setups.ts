@@ -1,6 +1,7 @@
 // This module compares a learner's settings with the settings of the solution and of the routes. That helps if all
 // three controllers have the same mistake, and the check has never passed.
 
+import { once } from '../../base/remember.ts'
 import type { NodeName } from '../../base/topology.ts'
 import type { Values } from '../../course/variables.ts'
 import { isState } from '../../probes/setup/state.ts'
@@ -132,12 +133,12 @@ export const compareWithRightSetups = (
   const concerning = (all: readonly Setting[]): readonly Setting[] => all.filter(({ place }) => isConcerned(place))
   const toReference = (setup: RightSetup): Reference =>
     new Reference({ ...setup, nodes: { ...setup.nodes, [node]: concerning(setup.nodes[node]) } }, node, values)
-  const [references, ofOtherLabs] = [setups.map(toReference), others.map(toReference)]
+  const [references, listOfOtherLabs] = [setups.map(toReference), once(() => others.map(toReference))]
   if (references.length === 0) return []
   const own = concerning(settings).map(toEntry)
   const isOfLesson = createLessonMatcher(lessonLines?.(node) ?? [], values)
   const entries = findUnknown(own, references).filter(
-    (entry) => !isOfLesson(entry) && !ofOtherLabs.some((reference) => reference.has(entry))
+    (entry) => !isOfLesson(entry) && !listOfOtherLabs().some((reference) => reference.has(entry))
   )
   const unknown = entries.map(({ setting }) => setting)
   const used = [...settings, ...(setups[0]?.nodes[node] ?? [])]

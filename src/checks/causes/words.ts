@@ -37,11 +37,16 @@ export const createWordComparer = (theirs: Values, own: Values): ((right: string
         typeof drawn === 'number' &&
         unitFactors.some((factor) => drawn * factor === right && Number(other) * factor === found)
     )
-  const variantsOf = remember((right: string) => texts.map(([drawn, other]) => right.replaceAll(drawn, other)), String)
+  const variantsOf = remember(
+    (right: string) => texts.flatMap(([drawn, other]) => (right.includes(drawn) ? right.replaceAll(drawn, other) : [])),
+    String
+  )
   const partsOf = remember(splitAtNumbers, String)
   return (right, word) => {
     if (right === word || variantsOf(right).includes(word)) return true
-    const [parts, found] = [partsOf(right), partsOf(word)]
+    const parts = partsOf(right)
+    if (parts.length === 1) return false
+    const found = partsOf(word)
     return (
       parts.length === found.length &&
       parts.every((part, at) => part === found[at] || (at % 2 === 1 && isSameNumber(Number(part), Number(found[at]))))

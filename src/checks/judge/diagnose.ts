@@ -30,7 +30,9 @@ export const diagnoseFailures = (
 ): ReadonlyMap<Judgement, readonly Cause[]> => {
   const failures = judgements.filter(({ outcome }) => outcome === 'fail').map(failureOf)
   if (failures.length === 0) return new Map()
+  const failedFacts = [...new Set(failures.flatMap((failure) => failure.facts))]
   const fitting = definitions
+    .filter((definition) => canExplain(definition, failedFacts))
     .map((definition): Fit => ({ definition, nodes: fittingNodes(withOutput(definition), facts, values) }))
     .filter(({ nodes }) => nodes.length > 0)
     .sort((one, other) => compareByLikelihood(one.definition, other.definition))

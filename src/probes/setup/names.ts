@@ -25,8 +25,11 @@ const names: readonly (readonly [BuiltInId, RegExp])[] = [
   ['vip', /\bvip\b/]
 ]
 
+/** Most of the hundreds of units and packages belong to no system, which one search shows. */
+const anyName = new RegExp(names.map(([, { source }]) => source).join('|'))
+
 export const findSystems = (text: string): readonly BuiltInId[] =>
-  names.flatMap(([id, pattern]) => (pattern.test(text) ? id : []))
+  anyName.test(text) ? names.flatMap(([id, pattern]) => (pattern.test(text) ? id : [])) : []
 
 export const dropCommentLines = (script: string): string => script.replace(/^\s*#.*/gm, '')
 

@@ -2,6 +2,7 @@
 
 import { readText } from '../../base/files/read-text.ts'
 import { buildTopology, defaultPrefix } from '../../base/topology.ts'
+import { version } from '../../base/version.ts'
 import type { RevealedMistake, Review } from '../../checks/wording/review-rows.ts'
 import { type Challenge, getChallengeName } from '../../course/challenge/kinds.ts'
 import { listComplaints, listRepairs } from '../../course/challenge/repairs.ts'
@@ -52,7 +53,7 @@ export const readReview = async (
   const stored = await readStoredReview(home, run.id)
   if (run.mistakes.length === 0) return { ...stored, mistakes: [] }
   const [course, { seed }, manifest] = await Promise.all([
-    loadCourse(courseFolder),
+    loadCourse(courseFolder, { folder: home.cache, version }),
     readLearner(home),
     readManifest(home)
   ])

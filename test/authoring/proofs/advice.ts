@@ -3,7 +3,7 @@ import { formatFullReport } from '../../../src/cli/check/check-text.ts'
 import type { Course, CourseLab } from '../../../src/course/course.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
-import { readRightSetups } from '../../../src/testbed/explaining/right-setups.ts'
+import { rightSetupsOf } from './right-setups.ts'
 
 /** The units that Pacemaker runs in any recording of a lab. Its agent for Galera takes the place of mariadb.service. */
 export const findUnitsOfPacemaker = async (course: Course, lab: CourseLab): Promise<readonly string[]> => {
@@ -17,14 +17,10 @@ export const findUnitsOfPacemaker = async (course: Course, lab: CourseLab): Prom
 }
 
 /** The hints of a lab, and the full report of each of its recordings. */
-export const listAdvice = async (
-  course: Course,
-  lab: CourseLab,
-  all: readonly Replayed[]
-): Promise<readonly string[]> => {
+export const listAdvice = async (lab: CourseLab, all: readonly Replayed[]): Promise<readonly string[]> => {
   const messages = await loadMessages('en')
   const terminal = { messages, locale: 'en', columns: 2000, verbose: true, paint: createPaint(false, true) } as const
-  const right = await readRightSetups(course, lab, 13)
+  const right = await rightSetupsOf(lab.id)
   const reports = all.map(({ comparedWith, values }) => {
     const result = comparedWith(right)
     return formatFullReport(terminal, { ...result, durationMs: 0, labs: [result] }, [lab], values)

@@ -1,17 +1,20 @@
 import { it } from 'vitest'
-import { replayLab } from '../../../src/authoring/proofs/recording/replay-lab.ts'
+import { readLabRecording, replayRecording } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import { listRecordedTargets, selectLabs } from '../../../src/authoring/proofs/targets.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
+import { getLabRecordingsFolder, listRecordingNames } from '../../../src/course/recordings.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { expectOneScreen } from './one-screen.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const targets = (await listRecordedTargets(course, selectLabs(course, []))).filter(({ release }) => release === 13)
 
-it.each(targets.map((target) => [target.lab.id, target] as const))(
+it.each(targets.map(({ lab }) => [lab.id, lab] as const))(
   'the Chinese report of each mistake of %s fits 80x24, and begins with the best evidence',
-  { timeout: 120_000 },
-  async (_, target) => {
-    const { all } = await replayLab(course, target.lab, { ...target, locale: 'zh-CN' })
-    await expectOneScreen(course, target.lab, all, 'zh-CN')
+  async (id, lab) => {
+    const names = await listRecordingNames(getLabRecordingsFolder(course, 13, id))
+    const replays = names
+      .filter((name) => name.startsWith('mistake.'))
+      .map(async (name) => replayRecording(course, lab, (await readLabRecording(course, lab, 13, name))!, 'zh-CN'))
+    await expectOneScreen(lab, await Promise.all(replays), 'zh-CN')
   }
 )

@@ -3,15 +3,15 @@ import { basename, join } from 'node:path'
 import { replayLab } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import { listStatesToProve, type State } from '../../../src/authoring/proofs/states.ts'
 import type { Course, CourseLab } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import type { Paint } from '../../../src/render/terminal/paint.ts'
 import { folderWith } from '../../support/folder.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
 export const plainPage = { messages: en, paint: ((_tone: string, text: string) => text) as Paint }
 
-export const original = await loadCourse('labs')
+export const original = await loadSharedCourse('labs')
 
 /** The course with one lab and its recordings in a folder of the test's own. */
 export const copyOf = (id: string) => {

@@ -8,22 +8,23 @@ import { type LabReplay, replayLab } from '../../../src/authoring/proofs/recordi
 import { countStatuses, type RecordingStatus } from '../../../src/authoring/proofs/recording/status.ts'
 import { listMistakes } from '../../../src/authoring/proofs/states.ts'
 import { listRecordedTargets, selectLabs, type Target } from '../../../src/authoring/proofs/targets.ts'
+import { remember } from '../../../src/base/remember.ts'
 import type { CheckReport, LabResult } from '../../../src/checks/judge/outcome.ts'
 import { findCheckToHelp, listHelpSteps } from '../../../src/checks/wording/help-steps.ts'
 import { formatFullReport } from '../../../src/cli/check/check-text.ts'
 import { formatProof } from '../../../src/cli/check/proof-text.ts'
 import { listRepairs } from '../../../src/course/challenge/repairs.ts'
 import { loadDrills } from '../../../src/course/drills/read.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
-import { readRightSetups } from '../../../src/testbed/explaining/right-setups.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { findSystemctlAdvice, findUnitsOfPacemaker, listAdvice } from './advice.ts'
 import { plainPage } from './copy.ts'
 import { firstEvidence } from './first-evidence.ts'
 import { expectOneScreen } from './one-screen.ts'
+import { rightSetupsOf } from './right-setups.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const targets = await listRecordedTargets(course, selectLabs(course, []))
 const rehearsals = (await loadDrills(course)).all.flatMap((drill) => planRehearsals(drill, 1, 'seed'))
 
@@ -32,12 +33,16 @@ const asReport = (result: LabResult): CheckReport => ({ ...result, durationMs: 0
 
 const replays = new Map<Target, Promise<LabReplay>>()
 
-/** Each lab is replayed once for all tests, because that takes most of their time. */
-const replayOf = (target: Target): Promise<LabReplay> => {
-  const replay = replays.get(target) ?? replayLab(course, target.lab, { ...target, locale: 'en' })
-  replays.set(target, replay)
-  return replay
-}
+/** Each recording is replayed, and compared with the right setups, once for all tests. That takes most of their time. */
+const replayOf = (target: Target): Promise<LabReplay> =>
+  replays.getOrInsertComputed(target, async () => {
+    const replay = await replayLab(course, target.lab, { ...target, locale: 'en' })
+    const all = replay.all.map((recording) => ({
+      ...recording,
+      comparedWith: remember(recording.comparedWith, () => '')
+    }))
+    return { ...replay, all }
+  })
 
 /**
  * A container has no clock, kernel or disk of its own, so no proof can make these states. `test/checks/judge` shows them with
@@ -76,11 +81,7 @@ describe('the recordings of the course', () => {
   it.each(targets.filter(({ release }) => release === 13).map((target) => [target.lab.id, target] as const))(
     'show the reviewed evidence first for each mistake of %s',
     async (id, target) => {
-      const text = firstEvidence(
-        target.lab,
-        (await replayOf(target)).all,
-        await readRightSetups(course, target.lab, 13)
-      )
+      const text = firstEvidence(target.lab, (await replayOf(target)).all, await rightSetupsOf(target.lab.id))
       await expect(text).toMatchFileSnapshot(`first-evidence/${id}.txt`)
     }
   )
@@ -91,7 +92,7 @@ describe('the recordings of the course', () => {
       .map((target) => [target.lab.id, target] as const)
   )('give help with a command and a cause for each repair of %s', async (_, target) => {
     const { lab } = target
-    const right = await readRightSetups(course, lab, 13)
+    const right = await rightSetupsOf(lab.id)
     const wanted = listRepairs(lab).flatMap(({ name, release = 13 }) => (release === 13 ? name : []))
     const helped = (await replayOf(target)).all.flatMap(({ states, comparedWith }) => {
       const repairs = listMistakes(lab, states).filter(({ name }) => wanted.includes(name))
@@ -113,7 +114,7 @@ describe('the recordings of the course', () => {
 
   it.each(targets.filter(({ release }) => release === 13).map((target) => [target.lab.id, target] as const))(
     'fit 80x24 for each mistake of %s, with the reviewed evidence in the first three rows of the failure',
-    async (_, target) => expectOneScreen(course, target.lab, (await replayOf(target)).all, 'en')
+    async (_, target) => expectOneScreen(target.lab, (await replayOf(target)).all, 'en')
   )
 
   it('advise no systemctl for a unit that Pacemaker runs', { timeout: 300_000 }, async () => {
@@ -121,7 +122,7 @@ describe('the recordings of the course', () => {
     for (const target of targets.filter(({ release }) => release === 13)) {
       const units = await findUnitsOfPacemaker(course, target.lab)
       if (units.length === 0) continue
-      const advice = await listAdvice(course, target.lab, (await replayOf(target)).all)
+      const advice = await listAdvice(target.lab, (await replayOf(target)).all)
       expect.soft(findSystemctlAdvice(advice, units), target.lab.id).toEqual([])
       for (const unit of units) owned.add(unit)
     }

@@ -12,13 +12,13 @@ import { remember } from '../../../src/base/remember.ts'
 import type { LabResult } from '../../../src/checks/judge/outcome.ts'
 import { describeFailure } from '../../../src/checks/wording/failure.ts'
 import { findShownCheck } from '../../../src/cli/check/check-screen.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { readRightSetups } from '../../../src/testbed/explaining/right-setups.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { type Draw, harmlessEdits, pick, type Setups, withHarmlessEdit, withOtherLab } from './distractions.ts'
+import { rightSetupsOf } from './right-setups.ts'
 
 const seed = process.env['QUORATE_DISTRACTION_SEED'] ?? '1'
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 
 /** For each lab, the labs whose services it does not use. */
 const unrelated: Readonly<Record<string, readonly string[]>> = {
@@ -73,7 +73,7 @@ it.each(Object.keys(unrelated))(
   'the first evidence in %s stays with harmless edits, and with mistakes in unrelated labs',
   async (id) => {
     const lab = labOf(id)
-    const right = await readRightSetups(course, lab, 13)
+    const right = await rightSetupsOf(lab.id)
     const others = (await Promise.all((unrelated[id] ?? []).map(mistakesOf)))
       .flat()
       .filter((one) => one.described === one.recording)

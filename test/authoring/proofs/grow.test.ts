@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { readLabRecordings, replayRecording } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import { listFactChecks } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { getSectionPrefix } from '../../../src/probes/registry.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const grow = course.labs.find(({ id }) => id === 'grow')!
 const recordings = await readLabRecordings(course, grow, 13)
 

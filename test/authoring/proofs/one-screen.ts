@@ -7,12 +7,12 @@ import { removeSpace } from '../../../src/checks/causes/words.ts'
 import { measureHeight } from '../../../src/checks/wording/rows.ts'
 import { formatClosing } from '../../../src/cli/check/check-closing.ts'
 import { findShownCheck, formatScreen } from '../../../src/cli/check/check-screen.ts'
-import type { Course, CourseLab } from '../../../src/course/course.ts'
+import type { CourseLab } from '../../../src/course/course.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Locale } from '../../../src/i18n/messages.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
-import { readRightSetups } from '../../../src/testbed/explaining/right-setups.ts'
 import { hideValues } from './first-evidence.ts'
+import { rightSetupsOf } from './right-setups.ts'
 
 const lettersOf = (text: string): string => text.replace(/[^a-z]/gi, '')
 
@@ -27,7 +27,7 @@ const readReviewed = (lab: CourseLab): ReadonlyMap<string, string> =>
   )
 
 /** The report of each recorded mistake leaves a row of 80x24 for the prompt, and in English begins with the reviewed evidence. */
-export const expectOneScreen = async (course: Course, lab: CourseLab, all: readonly Replayed[], locale: Locale) => {
+export const expectOneScreen = async (lab: CourseLab, all: readonly Replayed[], locale: Locale) => {
   const terminal = {
     messages: await loadMessages(locale),
     locale,
@@ -35,7 +35,7 @@ export const expectOneScreen = async (course: Course, lab: CourseLab, all: reado
     rows: 24,
     paint: createPaint(false, true)
   }
-  const right = await readRightSetups(course, lab, 13)
+  const right = await rightSetupsOf(lab.id)
   const reviewed = readReviewed(lab)
   const mistakes = all.filter(({ states }) => listMistakes(lab, states).length > 0)
   expect(mistakes).not.toEqual([])

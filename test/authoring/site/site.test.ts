@@ -7,15 +7,15 @@ import { requireClass } from '../../../src/class/store.ts'
 import { renderSlips } from '../../../src/cli/commands/class/slips.ts'
 import { routeCommand } from '../../../src/cli/vm/route.ts'
 import { readLesson } from '../../../src/course/lesson/lesson.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { appendJournal } from '../../../src/progress/journal/journal.ts'
 import { locateHome } from '../../../src/progress/store/home.ts'
 import { unescapeText } from '../../../src/render/html/markup.ts'
 import { folderWith } from '../../support/folder.ts'
 import { quorate } from '../../support/program.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const build = (hasAnswers: boolean) => buildSite(course, 'en', hasAnswers, async () => '')
 const [learners, instructors] = [await build(false), await build(true)]
 

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { maskAnyFile } from '../../../src/base/secrets/redact.ts'
 import { buildTopology, mapNodes } from '../../../src/base/topology.ts'
 import { createExplainer } from '../../../src/checks/causes/explainer.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { decodeSetup } from '../../../src/probes/setup/setup.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const { labs } = await loadCourse('labs')
+const { labs } = await loadSharedCourse('labs')
 
 it('gives evidence to the experiment of the earliest task, although another one has run before it', () => {
   const score = { outcome: 'fail', points: 0, possible: 1, durationMs: 1 } as const

@@ -2,18 +2,18 @@
 
 import { describe, expect, it } from 'vitest'
 import { addDifferences } from '../../../src/authoring/proofs/check-state.ts'
-import { readLabRecordings, restoreSetting } from '../../../src/authoring/proofs/recording/replay-lab.ts'
+import { readLabRecording, restoreSetting } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../../src/base/topology.ts'
 import type { CheckResult } from '../../../src/checks/judge/outcome.ts'
 import { describeFailure } from '../../../src/checks/wording/failure.ts'
 import { layOutFailure } from '../../../src/checks/wording/rows.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { RawSetup } from '../../../src/probes/setup/setup.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { readRightSetups } from '../../../src/testbed/explaining/right-setups.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const page = { messages: en, columns: 200, paint: createPaint(false, true) }
 
 /** The screen and the details of a check that fails on the controllers of a solved lab, after a change. */
@@ -23,7 +23,7 @@ const explain = async (
   change: (raw: RawSetup, node: NodeName) => RawSetup
 ) => {
   const lab = course.labs.find((one) => id.startsWith(`${one.id}.`))!
-  const solved = (await readLabRecordings(course, lab, 13)).get('solved')!
+  const solved = (await readLabRecording(course, lab, 13, 'solved'))!
   const score = { outcome: 'fail', points: 0, possible: 1 } as const
   const check = { ...score, id, task: '', title: '', durationMs: 0, failedOn: nodeNames, observed: 'no', ...found }
   const raw = await forEachNode(async (node) => change(solved.description!.nodes[node], node))

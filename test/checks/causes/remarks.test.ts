@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { LabRecording } from '../../../src/authoring/proofs/recording/format.ts'
 import {
-  readLabRecordings,
+  readLabRecording,
   replayRecording,
   restoreSetting
 } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import { type NodeName, nodeNames } from '../../../src/base/topology.ts'
 import type { CheckReport, Remark } from '../../../src/checks/judge/outcome.ts'
 import { formatScreen } from '../../../src/cli/check/check-screen.ts'
-import { isOfRightSetup } from '../../../src/course/recordings.ts'
+import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames } from '../../../src/course/recordings.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { RawSetup } from '../../../src/probes/setup/setup.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
@@ -22,7 +22,7 @@ import { copyOf, original } from '../../authoring/proofs/copy.ts'
 type Edit = readonly [nodes: readonly NodeName[], place: string, change: (text: string) => string, mode?: string]
 
 const recordingOf = async (id: string, name = 'solved'): Promise<LabRecording> =>
-  (await readLabRecordings(original, requireCourseLab(original, id), 13)).get(name) as LabRecording
+  (await readLabRecording(original, requireCourseLab(original, id), 13, name)) as LabRecording
 
 const withEdit = (raw: RawSetup, [, place, change, mode]: Edit): RawSetup => {
   if (!place.startsWith('/')) return raw.map((line) => (line[0] === place ? [place, change(line[1] ?? '')] : line))
@@ -191,9 +191,10 @@ const labs = original.labs.filter((lab) => lab.checks.length > 0 && isCompared(o
 
 describe('the second look is quiet', () => {
   it.each(labs.map(({ id }) => id))('after the solution, the routes and the lesson of %s', async (id) => {
-    for (const [name, recording] of await readLabRecordings(original, requireCourseLab(original, id), 13)) {
-      if (recording?.description === undefined || !(isOfRightSetup(name) || name === 'lesson')) continue
-      expect(await review(id, recording), name).toEqual([])
+    const names = await listRecordingNames(getLabRecordingsFolder(original, 13, id))
+    for (const name of names.filter((one) => isOfRightSetup(one) || one === 'lesson')) {
+      const recording = await recordingOf(id, name)
+      if (recording.description !== undefined) expect(await review(id, recording), name).toEqual([])
     }
   })
 

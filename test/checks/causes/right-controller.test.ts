@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { addDifferences } from '../../../src/authoring/proofs/check-state.ts'
-import { readLabRecordings, restoreSetting } from '../../../src/authoring/proofs/recording/replay-lab.ts'
+import { readLabRecording, restoreSetting } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import type { CheckResult } from '../../../src/checks/judge/outcome.ts'
 import { listDifferences } from '../../../src/grading/submission/error-output.ts'
 import type { RawSetup } from '../../../src/probes/setup/setup.ts'
@@ -9,7 +9,7 @@ import { readRightSetups } from '../../../src/testbed/explaining/right-setups.ts
 import { original } from '../../authoring/proofs/copy.ts'
 
 const lab = requireCourseLab(original, 'keystone')
-const recording = (await readLabRecordings(original, lab, 13)).get('solved')!
+const recording = (await readLabRecording(original, lab, 13, 'solved'))!
 const right = await readRightSetups(original, lab, 13)
 const isOwnFile = ([, path = '']: readonly string[]) => /^\/etc\/(?:default\/keystone|keystone\/.*\.d\/)/.test(path)
 

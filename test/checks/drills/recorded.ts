@@ -5,9 +5,9 @@ import type { LogEntry } from '../../../src/checks/outages/log.ts'
 import { Tally } from '../../../src/checks/outages/tally.ts'
 import { requireDrillItem } from '../../../src/course/drills/drills.ts'
 import { loadDrills } from '../../../src/course/drills/read.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-export const course = await loadCourse('labs')
+export const course = await loadSharedCourse('labs')
 export const { all: drills } = await loadDrills(course)
 
 /** A recording of a rehearsal on real controllers: `CAUSE.REPAIR`. */

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { reportExperiment } from '../../../src/checks/judge/report.ts'
 import { summarizeFailure } from '../../../src/checks/wording/failure.ts'
 import { isExperiment } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { Localization } from '../../../src/course/localization.ts'
 import { en } from '../../../src/i18n/en/index.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
 it('a failed step is told in a sentence, which names its controller once and no exception of Python', async () => {
-  const lab = (await loadCourse('labs')).labs.find(({ id }) => id === 'rabbitmq')!
+  const lab = (await loadSharedCourse('labs')).labs.find(({ id }) => id === 'rabbitmq')!
   const check = lab.checks.filter(isExperiment).find(({ id }) => id === 'leader-loss')!
   const printed = 'controller2: ValueError 0 of 100 messages in quorate.copied'
   const results = [{ node: 'controller2', exitCode: 1, stdout: printed, printed }] as const

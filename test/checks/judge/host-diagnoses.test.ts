@@ -2,10 +2,10 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { diagnoseFailures } from '../../../src/checks/judge/diagnose.ts'
 import { evaluateChecks } from '../../../src/checks/judge/evaluate.ts'
 import type { Course } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import type { FactCheck } from '../../../src/course/schema/check.ts'
 import type { NodeFacts } from '../../../src/probes/registry.ts'
 import { edit, factsOf, solved, solvedFacts } from '../../probes/recorded.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
 /** Checks of the machine itself, for every lab. */
 const machine: FactCheck = {
@@ -31,7 +31,7 @@ const machine: FactCheck = {
 
 let course: Course
 beforeAll(async () => {
-  course = await loadCourse('labs')
+  course = await loadSharedCourse('labs')
 })
 
 const codesFor = (controller2: NodeFacts): readonly string[] => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { answerFromRecording } from '../../../src/authoring/proofs/recording/outputs.ts'
-import { readLabRecordings, restoreSetting } from '../../../src/authoring/proofs/recording/replay-lab.ts'
+import { readLabRecording, restoreSetting } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import type { LabResult } from '../../../src/checks/judge/outcome.ts'
 import { type CheckRun, runChecks } from '../../../src/checks/judge/run.ts'
 import { formatLabLine, formatScreen } from '../../../src/cli/check/check-screen.ts'
@@ -18,7 +18,7 @@ describe('the checks of several labs, with a stopped API in the last', async () 
   // The first check of that lab stands for an earlier lab: it has passed, and needs fewer probes.
   const earlier = { ...haproxy, id: 'earlier', checks: structuredClone(haproxy.checks.slice(0, 1)) }
   const labs = [earlier, haproxy]
-  const recording = (await readLabRecordings(course, haproxy, 13)).get('mistake.api-stopped')!
+  const recording = (await readLabRecording(course, haproxy, 13, 'mistake.api-stopped'))!
   const { topology, values } = restoreSetting(course, recording, 'en')
   const answer = answerFromRecording(recording.sections, topology, () => undefined)
 

@@ -2,11 +2,11 @@ import type { NodeName, Topology } from '../../../src/base/topology.ts'
 import { diagnoseFailures } from '../../../src/checks/judge/diagnose.ts'
 import { type ClusterFacts, evaluateChecks } from '../../../src/checks/judge/evaluate.ts'
 import { listFactChecks } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import type { DiagnosisDefinition } from '../../../src/course/schema/diagnosis.ts'
 import { drawValues, type Values } from '../../../src/course/variables.ts'
 import type { NodeFacts } from '../../../src/probes/registry.ts'
 import { topology } from '../../probes/recorded.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
 /** A lab of the course with its checks, and what they say of a cluster; `isOwn` leaves only causes of its own. */
 export const labOf = async (
@@ -17,7 +17,7 @@ export const labOf = async (
     at = topology
   }: { more?: Values; isOwn?: (code: string) => boolean; at?: Topology } = {}
 ) => {
-  const course = await loadCourse('labs')
+  const course = await loadSharedCourse('labs')
   const lab = course.labs.find((one) => one.id === id)
   if (lab === undefined) throw new Error(`the course has no lab ${id}`)
   const values = { ...drawValues(course.file.variables, 'seed', at), ...more }

@@ -8,11 +8,11 @@ import { describeFailure, type FailedCheck } from '../../../src/checks/wording/f
 import { markDifference, markMentioned } from '../../../src/checks/wording/marks.ts'
 import { fitFailure, layOutFailure } from '../../../src/checks/wording/rows.ts'
 import { listFactChecks } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { deviates, differs, hasNoEffect, inEffect, linked } from './plain.ts'
 
 const language = { messages: en, locale: 'en' } as const
@@ -166,7 +166,7 @@ describe('sentences', () => {
 
 it.each(['en', 'zh-CN'] as const)('each statement that the course expects has its opposite in %s', async (locale) => {
   const format = createFactFormatter(await loadMessages(locale), locale)
-  const expected = (await loadCourse('labs')).labs
+  const expected = (await loadSharedCourse('labs')).labs
     .flatMap(listFactChecks)
     .flatMap((check) => Object.entries(check.expect))
   const facts = expected.flatMap(([fact, matcher]) => (matcher === true ? fact : []))

@@ -3,7 +3,6 @@
 import { expect } from 'vitest'
 import { buildTopology, mapNodes } from '../../../src/base/topology.ts'
 import type { ChallengeKind } from '../../../src/course/challenge/kinds.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { readSubmission } from '../../../src/grading/gradebook/intake.ts'
 import { listFactsToGrade } from '../../../src/grading/submission/evidence.ts'
@@ -15,9 +14,10 @@ import type { Home } from '../../../src/progress/store/home.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { createChallengeEvidence } from '../../../src/testbed/checking/evidence.ts'
 import { nonce, onlySections, untouched } from '../../probes/recorded.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { passed, scored, wholeRun } from './challenge-runs.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const lab = requireCourseLab(course, 'memcached')
 
 /** A hand-in in which all checks of memcached pass. */

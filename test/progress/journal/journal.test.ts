@@ -6,7 +6,6 @@ import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { QuorateError } from '../../../src/base/errors.ts'
 import { mapNodes } from '../../../src/base/topology.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { requireRoomForJournal } from '../../../src/grading/hand-in/hand-in.ts'
 import { maxBytes, maxInflatedBytes } from '../../../src/grading/submission/seal.ts'
 import { maxJournalLength } from '../../../src/grading/submission/submission.ts'
@@ -14,6 +13,7 @@ import { en } from '../../../src/i18n/en/index.ts'
 import { appendJournal, parseJournal, readJournal } from '../../../src/progress/journal/journal.ts'
 import { type Home, locateHome } from '../../../src/progress/store/home.ts'
 import { createManifest, writeManifest } from '../../../src/progress/store/manifest.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { listHeavyTerms } from '../../tools/bench/heavy-term.ts'
 
 let home: Home
@@ -102,7 +102,7 @@ describe('the journal', () => {
   })
 
   it('of ten heavy terms fits into a submission', async () => {
-    const events = listHeavyTerms(await loadCourse('labs'), 1)
+    const events = listHeavyTerms(await loadSharedCourse('labs'), 1)
     await appendJournal(home, ...events)
     const text = await readFile(home.journal, 'utf8')
     expect(parseJournal(text).lines).toMatchObject(events)

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { Outcome } from '../../../src/checks/judge/outcome.ts'
 import { listFactChecks } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import type { JournalLine } from '../../../src/progress/journal/journal-line.ts'
 import { findEarnedTasks } from '../../../src/progress/score/earned.ts'
 import { findLabToResumeForFree } from '../../../src/progress/study/resume.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const galera = requireCourseLab(course, 'galera')
 const taskOf = (name: string): string => galera.checks.find(({ id }) => id === name)?.task ?? ''
 

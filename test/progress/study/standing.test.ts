@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { reportLabs } from '../../../src/checks/judge/report.ts'
 import { isExperiment, listFactChecks } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import type { JournalLine } from '../../../src/progress/journal/journal.ts'
 import { computeProgress } from '../../../src/progress/score/progress.ts'
 import { buildTimeline } from '../../../src/progress/snapshots/timeline.ts'
@@ -9,8 +8,9 @@ import { findStanding } from '../../../src/progress/study/standing.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { inExam, withKeys } from '../../course/with-grading.ts'
 import { gradeLabs } from '../../grading/lab.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const lab = requireCourseLab(course, 'memcached')
 const ofFacts = lab.checks.reduce((sum, check) => sum + (isExperiment(check) ? 0 : check.points), 0)
 const passes = listFactChecks(lab).map(

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import type { JournalEvent } from '../../../src/progress/journal/journal.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { findRecovery } from '../../../src/testbed/checking/recovery.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
+const lab = requireCourseLab(await loadSharedCourse('labs'), 'memcached')
 const checks = { running: 'pass', port: 'fail' } as const
 const checked: JournalEvent = { event: 'checked', lab: lab.id, outcome: 'fail', points: 1, possible: 2, checks }
 const saved: JournalEvent = { event: 'snapshot-saved', name: 'one' }

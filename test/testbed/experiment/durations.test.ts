@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { planExperiments } from '../../../src/checks/judge/plan/plan.ts'
 import { reportLabs } from '../../../src/checks/judge/report.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { estimateGrade } from '../../../src/testbed/experiment/durations.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const labs = course.labs.filter(({ id }) => ['memcached', 'galera', 'rabbitmq', 'pacemaker'].includes(id))
 const plan = planExperiments({ course, labs, report: reportLabs([], 0) })
 const minutesAt = (slowness: number) => estimateGrade(plan, {}, slowness) / 60_000

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
-import { readLabRecordings, replayRecording } from '../../../src/authoring/proofs/recording/replay-lab.ts'
+import { readLabRecording, replayRecording } from '../../../src/authoring/proofs/recording/replay-lab.ts'
 import { buildTopology, nodeNames } from '../../../src/base/topology.ts'
 import { compareWithRightSetups } from '../../../src/checks/causes/right-setups.ts'
 import { listPresentLines } from '../../../src/checks/judge/finding.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { listDifferences } from '../../../src/grading/submission/error-output.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { readRightSetups } from '../../../src/testbed/explaining/right-setups.ts'
 import { rank } from '../../checks/wording/plain.ts'
 import { inExam } from '../../course/with-grading.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const pacemaker = requireCourseLab(course, 'pacemaker')
 
 describe('the recorded right setups', () => {
   it('show the wrong setting first, where all three have it and no rule knows it', async () => {
-    const recording = (await readLabRecordings(course, pacemaker, 13)).get('mistake.host-list-with-domain')!
+    const recording = (await readLabRecording(course, pacemaker, 13, 'mistake.host-list-with-domain'))!
     const right = await readRightSetups(course, pacemaker, 13)
     const result = (await replayRecording({ ...course, diagnoses: [] }, pacemaker, recording, 'en')).comparedWith(right)
     const failed = result.checks.find(({ outcome }) => outcome === 'fail')!
@@ -118,7 +118,7 @@ describe('the recorded right setups', () => {
 
   it("let a lab's own files be compared, except one in which the founder of the cluster has to differ", async () => {
     const ovn = requireCourseLab(course, 'ovn')
-    const recording = (await readLabRecordings(course, ovn, 13)).get('mistake.northd-local')!
+    const recording = (await readLabRecording(course, ovn, 13, 'mistake.northd-local'))!
     const result = (await replayRecording(course, ovn, recording, 'en')).comparedWith(
       await readRightSetups(course, ovn, 13)
     )

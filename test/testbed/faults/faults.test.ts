@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import { findVictim, listFaults, parseFaultOrder } from '../../../src/testbed/faults/menu.ts'
 import { addMoment, describeMoment, type Moment, worksAsBefore } from '../../../src/testbed/faults/moments.ts'
 import { type ClusterState, readClusterState } from '../../../src/testbed/live/cluster-state.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { answering, liveStateOf, ofGalera, oneVote, twoVotes } from '../live/clusters.ts'
 
 const en = { locale: 'en', messages: await loadMessages('en') } as const
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const faults = listFaults(course, en)
 
 const stateOf = (...nodes: Parameters<typeof liveStateOf>) =>

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { appendJournal } from '../../../src/progress/journal/journal.ts'
 import type { JournalEvent } from '../../../src/progress/journal/journal-line.ts'
@@ -12,8 +11,9 @@ import { type ChangeRequest, planChange } from '../../../src/testbed/rollback/pl
 import { describeChange } from '../../../src/testbed/rollback/question.ts'
 import type { StartKind } from '../../../src/testbed/rollback/way-to-start.ts'
 import { folderWith } from '../../support/folder.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
 const machines = { controller1: machine, controller2: machine, controller3: machine }
 

@@ -1,5 +1,4 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import type { Controllers, ExecResult } from '../../../src/engines/engine.ts'
 import { locateHome } from '../../../src/progress/store/home.ts'
@@ -13,6 +12,7 @@ import { saveSnapshot } from '../../../src/testbed/snapshots/snapshots.ts'
 import { applySolution } from '../../../src/testbed/solving/solve.ts'
 import { silentJob as job } from '../../support/debian.ts'
 import { folderWith } from '../../support/folder.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { Machines } from '../refusing.ts'
 
 const node = 'controller3'
@@ -114,7 +114,7 @@ describe('a rebuild', () => {
   )
 
   it('comes before the script of a task that asks for it, once, and without a snapshot', async () => {
-    const course = await loadCourse('labs')
+    const course = await loadSharedCourse('labs')
     const plain = requireCourseLab(course, 'memcached')
     const tasks = plain.tasks.map((task, index) => (index === 1 ? ({ ...task, rebuilds: node } as const) : task))
     const values = drawValues(course.file.variables, 'seed', testbed.controllers.identity.topology)

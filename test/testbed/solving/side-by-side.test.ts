@@ -3,8 +3,8 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { environmentError } from '../../../src/base/errors.ts'
 import { type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { planStages, solveSideBySide } from '../../../src/testbed/solving/side-by-side.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
 const labOf = (id: string, needs: readonly string[] = [], isAlone = false) =>
   ({ id, needs, tasks: [], solvedAlone: isAlone || undefined }) as unknown as CourseLab
@@ -19,7 +19,7 @@ const courses = fc
 
 describe('solving labs side by side', () => {
   it('puts the four services of the built-in course into one stage, and later labs into stages of their own', async () => {
-    const course = await loadCourse('labs')
+    const course = await loadSharedCourse('labs')
     const labs = course.labs.filter((lab) => !isOfQuestions(lab) && !isStandalone(course, lab))
     expect(planStages(labs).map((stage) => stage.map(({ id }) => id).join(' '))).toEqual([
       'memcached',

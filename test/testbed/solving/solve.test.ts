@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
 import { listFactChecks } from '../../../src/course/course.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { readJournal } from '../../../src/progress/journal/journal.ts'
 import { findDoneTasks } from '../../../src/progress/score/earned.ts'
@@ -10,9 +9,10 @@ import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { solveForLearner } from '../../../src/testbed/solving/solve.ts'
 import { silentJob } from '../../support/debian.ts'
 import { folderWith } from '../../support/folder.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 import { Machines } from '../refusing.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 
 describe('a solution that runs out of time in its second task', () => {
   it('says so, and is journalled for both tasks, so that neither earns points', async () => {

@@ -148,13 +148,17 @@ vi.mock('../../../src/progress/store/lock.ts', () => {
     return { release, [Symbol.asyncDispose]: release }
   }
   return {
-    findHolder: async (path: string) => (memory.locks.has(path) ? { pid: 1 } : undefined),
+    findHolder: async (path: string) =>
+      memory.locks.has(path) ? { pid: 1, since: new Date(0).toISOString() } : undefined,
     acquireLock: acquire,
     acquireAutomaticLock: acquire,
     acquireUiLock: acquire,
     waitForLock: acquire
   }
 })
+vi.mock('write-file-atomic', () => ({
+  default: { sync: (path: string, text: string) => memory.files.set(path, JSON.parse(text)) }
+}))
 vi.mock('../../../src/testbed/inspect/facts-reader.ts', () => ({
   FactsReader: class {
     slowness = 1

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { turnIntoChallenge } from '../../../src/course/challenge/challenge.ts'
-import { loadCourse } from '../../../src/course/load/loader.ts'
 import { createManifest, manifestSchema, type SolvedStart } from '../../../src/progress/store/manifest.ts'
 import type { Testbed } from '../../../src/progress/store/testbed.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
 import { findLongestStart, type StartContents, stampStart } from '../../../src/testbed/workspace/solved-starts.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
-const course = await loadCourse('labs')
+const course = await loadSharedCourse('labs')
 const labOf = (id: string) => requireCourseLab(course, id)
 const startOf = (ids: string, more: Partial<StartContents> = {}): StartContents => ({
   solved: ids.split(' ').map(labOf),

@@ -8,6 +8,7 @@ import { en } from '../../../src/i18n/en/index.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { drawChecklist, groupChecks, listEntries } from '../../../src/tui/lab/checklist.ts'
 import { drawCheck } from '../../../src/tui/lab/details.ts'
+import { loadSharedCourse } from '../../support/shared-course.ts'
 
 const paint = createPaint(false, true)
 const course = await loadCourse('test/fixtures/courses/small')
@@ -143,7 +144,7 @@ describe('the list of checks', () => {
 })
 
 it('shows the title of every failed check in a window of 80x24, wherever the cursor is', async () => {
-  const { labs, file } = await loadCourse('labs')
+  const { labs, file } = await loadSharedCourse('labs')
   const values = drawValues(file.variables, 'seed', buildTopology('10.77'))
   const galera = labs.find(({ id }) => id === 'galera')!
   const failed = galera.tasks.flatMap(({ id }) => galera.checks.find(({ task }) => task === id) ?? [])

@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import type { Release } from '../../../base/release.ts'
+import { once } from '../../../base/remember.ts'
 import { buildTopology } from '../../../base/topology.ts'
 import type { RightSetups } from '../../../checks/causes/right-setups.ts'
 import type { ExperimentEnd } from '../../../checks/judge/experiment.ts'
@@ -94,11 +95,21 @@ export const replayRecording = async (
   for (const part of lackingDescription(lab, recording)) changes.set(part, 'evidence')
   const comparedWith = (right?: RightSetups): LabResult =>
     description === undefined ? checked : addDifferences(setting, lab, checked, description.nodes, right)
-  return { states, result: comparedWith(), comparedWith, values, changes, times: { at, seed, tookMs } }
+  const getResult = once(comparedWith)
+  return {
+    states,
+    get result() {
+      return getResult()
+    },
+    comparedWith,
+    values,
+    changes,
+    times: { at, seed, tookMs }
+  }
 }
 
 /** @returns undefined for a recording that was edited, renamed or copied there */
-const readInPlace = async (
+export const readLabRecording = async (
   course: Course,
   lab: CourseLab,
   release: Release,
@@ -118,7 +129,7 @@ export const readLabRecordings = async (
 ): Promise<ReadonlyMap<string, LabRecording | undefined>> => {
   const found = new Map<string, LabRecording | undefined>()
   for (const name of await listRecordingNames(getLabRecordingsFolder(course, release, lab.id))) {
-    found.set(name, await readInPlace(course, lab, release, name))
+    found.set(name, await readLabRecording(course, lab, release, name))
   }
   return found
 }
@@ -127,7 +138,7 @@ export const readLabRecordings = async (
 export const hasSolvedPassed = async (course: Course, lab: CourseLab, release: Release): Promise<boolean> => {
   if (isOfQuestions(lab)) return true
   if (!(await listRecordingNames(getLabRecordingsFolder(course, release, lab.id))).includes('solved')) return false
-  const recording = await readInPlace(course, lab, release, 'solved')
+  const recording = await readLabRecording(course, lab, release, 'solved')
   if (recording === undefined) return false
   const { result, changes } = await replayRecording(course, lab, recording, 'en')
   return result.outcome === 'pass' && [...changes.values()].every((kind) => kind === 'evidence')

@@ -6,7 +6,7 @@ import { listStateInputs } from '../../../../src/authoring/proofs/recording/inpu
 import { listStatesToRecord, readKeptExperiments } from '../../../../src/authoring/proofs/recording/record-lab.ts'
 import {
   type LabReplay,
-  readLabRecordings,
+  readLabRecording,
   replayRecording,
   restoreSetting
 } from '../../../../src/authoring/proofs/recording/replay-lab.ts'
@@ -29,7 +29,7 @@ const withChangedSolution = () => {
 
 /** Writes into the copy what a new run of `solved` would leave, with the output of a recorded state. */
 const recordSolved = async ({ course, lab, recordings }: ReturnType<typeof copyOf>, outputOf: string) => {
-  const recording = (await readLabRecordings(course, lab, 13)).get(outputOf)
+  const recording = await readLabRecording(course, lab, 13, outputOf)
   if (recording === undefined) throw new Error(`no recording of ${outputOf}`)
   const setting = restoreSetting(course, recording, 'en')
   const madeBy = stampInputs(await listStateInputs(setting, 13, lab, ['solved']), setting.values)
@@ -106,7 +106,7 @@ it('a recording with an older description of the controllers counts as fresh, an
 describe('a new recording of a state', () => {
   /** A copy of `memcached` whose recording of `solved` is changed in the same way as an older one would differ. */
   const keptAfter = async (change: (recording: LabRecording) => LabRecording, copy = copyOf('memcached')) => {
-    const recording = (await readLabRecordings(copy.course, copy.lab, 13)).get('solved') as LabRecording
+    const recording = (await readLabRecording(copy.course, copy.lab, 13, 'solved')) as LabRecording
     await writeRecording(copy.recordings, 'solved', change(recording))
     return (await readKeptExperiments(copy.course, copy.lab, 13, ['solved'])).get('solved')
   }
