@@ -8,7 +8,7 @@ describe('a UI that stays open', () => {
     const [warm, last] = reports
     expect(reports.map(({ minutes }) => minutes)).toEqual([15, 30])
     expect(last?.unseen).toEqual([])
-    // The heap is in megabytes. In the first quarter of an hour, code is loaded and caches fill.
-    expect((last?.heap ?? Number.NaN) - (warm?.heap ?? Number.NaN)).toBeLessThan(3)
+    // The heap is in megabytes. In the first quarter of an hour, modules are loaded and the shells' scrollback fills.
+    expect((last?.heap ?? Number.NaN) - (warm?.heap ?? Number.NaN)).toBeLessThan(2)
   })
 })

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { PassThrough, Writable } from 'node:stream'
 import { setTimeout } from 'node:timers/promises'
 import type { ReadStream, WriteStream } from 'node:tty'
+import { getHeapCodeStatistics } from 'node:v8'
 import { preventDeadlockAtExit } from '../../src/base/own-process/garbage.ts'
 import { rootFolder } from '../../src/base/root.ts'
 import type { NodeName } from '../../src/base/topology.ts'
@@ -27,8 +28,10 @@ import { PreparedMachines } from './prepared.ts'
 /** The memory use after some time, in megabytes. */
 export interface SoakReport {
   readonly minutes: number
-  /** Objects that are still in use. */
+  /** These objects are still in use. */
   readonly heap: number
+  /** V8 keeps compiled code in the heap, too. That part grows while functions get hot, whatever the UI keeps. */
+  readonly code: number
   /** All of the process, before anything was tidied up for this report. */
   readonly memory: number
   /** How often something was written to the terminal. */
@@ -197,8 +200,9 @@ const reportAt = async (at: number): Promise<SoakReport> => {
   globalThis.gc?.()
   await setTimeout(100)
   globalThis.gc?.()
-  const heap = megabytes(process.memoryUsage().heapUsed)
-  return { minutes: at, heap, memory, writes, unseen: [...unseen.keys()] }
+  const { code_and_metadata_size: machineCode, bytecode_and_metadata_size: bytecode } = getHeapCodeStatistics()
+  const heap = megabytes(process.memoryUsage().heapUsed - machineCode - bytecode)
+  return { minutes: at, heap, code: megabytes(machineCode + bytecode), memory, writes, unseen: [...unseen.keys()] }
 }
 
 const end = new AbortController()
