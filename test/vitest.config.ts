@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { LongFilesFirst } from './support/sequencer.ts'
@@ -71,6 +71,8 @@ const withoutControllers = {
 const sharingModules = {
   ...withoutControllers,
   isolate: false,
+  // Node runs these folders itself, which is faster than Vitest's rewritten imports. No folder below `tui` has JSX.
+  server: { deps: { external: [new RegExp(`^${RegExp.escape(root.replaceAll(sep, '/'))}src/(?!cli/|tui/)`)] } },
   // With the default of a few megabytes, collecting young objects takes a sixth of the time.
   execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128']
 }

@@ -5,7 +5,7 @@ import { mkdir, rm } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import writeFileAtomic from 'write-file-atomic'
-import * as z from 'zod'
+import type * as z from 'zod'
 import type { Release } from '../base/release.ts'
 import type { Course } from './course.ts'
 import { builtInFolder, isInherited, resolveCoursePath } from './load/built-in.ts'
@@ -47,10 +47,10 @@ export const isOnlyForAuthors = (path: string): boolean =>
     new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}(?:/|$)`).test(path.replaceAll(sep, '/'))
   )
 
-/** The checksum reveals a change by hand or by a script. It is no signature, because anybody can compute it. */
-const checksumOf = (recording: unknown): string => hash('sha256', JSON.stringify(recording))
+/** A file begins with the checksum of its recording's text. That is no signature, because anybody can compute it. */
+const formatHead = (text: string | Buffer): string => `{"checksum":"${hash('sha256', text)}","recording":`
 
-const fileSchema = z.strictObject({ checksum: z.string(), recording: z.unknown() })
+const headLength = formatHead('').length
 
 /** This limit is far more than three controllers print. */
 const maxBytes = 64_000_000
@@ -59,9 +59,9 @@ const maxBytes = 64_000_000
 export const readRecording = async <T>(folder: string, name: string, schema: z.ZodType<T>): Promise<T | undefined> => {
   const packed = readCourseFileBytes(join(folder, name + ending))
   try {
-    const text = brotliDecompressSync(packed, { maxOutputLength: maxBytes }).toString('utf8')
-    const { checksum, recording } = fileSchema.parse(JSON.parse(text))
-    return checksum === checksumOf(recording) ? schema.parse(recording) : undefined
+    const bytes = brotliDecompressSync(packed, { maxOutputLength: maxBytes, chunkSize: 2 ** 18 })
+    const text = bytes.subarray(headLength, -1)
+    return bytes.toString('utf8', 0, headLength) === formatHead(text) ? schema.parse(JSON.parse(String(text))) : undefined
   } catch {
     return undefined
   }
@@ -69,7 +69,8 @@ export const readRecording = async <T>(folder: string, name: string, schema: z.Z
 
 export const writeRecording = async (folder: string, name: string, recording: object): Promise<void> => {
   const file = join(folder, name + ending)
-  const text = JSON.stringify({ checksum: checksumOf(recording), recording })
+  const content = JSON.stringify(recording)
+  const text = `${formatHead(content)}${content}}`
   await mkdir(dirname(file), { recursive: true })
   await writeFileAtomic(file, brotliCompressSync(text, { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } }))
 }
