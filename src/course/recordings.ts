@@ -61,7 +61,9 @@ export const readRecording = async <T>(folder: string, name: string, schema: z.Z
   try {
     const bytes = brotliDecompressSync(packed, { maxOutputLength: maxBytes, chunkSize: 2 ** 18 })
     const text = bytes.subarray(headLength, -1)
-    return bytes.toString('utf8', 0, headLength) === formatHead(text) ? schema.parse(JSON.parse(String(text))) : undefined
+    return bytes.toString('utf8', 0, headLength) === formatHead(text)
+      ? schema.parse(JSON.parse(String(text)))
+      : undefined
   } catch {
     return undefined
   }

@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
@@ -284,15 +284,16 @@ describe('a course that was read before', () => {
 
   it('is the same when it comes from the cache', async () => {
     const cache = { folder, version: '1' }
-    const first = await loadCourse(small, cache)
+    const first = await loadCourse('labs', cache)
     expect(await readdir(folder)).toHaveLength(1)
-    expect(await loadCourse(small, cache)).toEqual(first)
+    expect(await loadCourse('labs', cache)).toEqual(first)
   })
 
   it('is read again when another version of Quorate asks, or the cache is damaged', async () => {
     const first = await loadCourse(small, { folder, version: '1' })
     const [name] = await readdir(folder)
-    for (const damage of ['', '{"digest":', 'null', '[]']) {
+    const cutOff = (await readFile(join(folder, String(name)), 'utf8')).slice(0, -2)
+    for (const damage of ['', '{"digest":', 'null', '[]', cutOff]) {
       await writeFile(join(folder, String(name)), damage)
       expect(await loadCourse(small, { folder, version: '1' })).toEqual(first)
     }

@@ -55,7 +55,6 @@ export const rollback = {
     going: (lab: string) => `Going to the start of ${lab}`,
     keys: 'y does it, Esc goes back.',
     scrollKeys: 'Up and Down scroll.',
-    servicesBack: 'All services are running again.',
     undoKey: 'U undoes it.'
   }
 } as const

@@ -51,7 +51,6 @@ export const rollback = {
     going: (lab: string) => `前往 ${lab} 的起点`,
     keys: 'y 确定，Esc 返回。',
     scrollKeys: '上下键滚动。',
-    servicesBack: '所有服务都已恢复运行。',
     undoKey: '按 U 可以撤销。'
   }
 } as const

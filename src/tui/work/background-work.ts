@@ -6,7 +6,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import { formatError } from '../frame/notice.ts'
 
 /** The learner can change the language while the work goes on, so a notice is worded when it is shown. */
-export type BackgroundNotice = (messages: Messages) => string
+export type BackgroundNotice = (messages: Messages) => string | undefined
 
 /** The disposal stops the work. The next command finishes that work. */
 export interface BackgroundWork extends Disposable {
@@ -46,8 +46,8 @@ export const createBackgroundWork = (): BackgroundWork => {
       }
       void work({ ...job, report, signal: AbortSignal.any([stopping.signal, closing.signal]) }).then(
         (result) => {
-          if (result) announce(result)
-          else if (announcedStep) announce(({ rollback }) => rollback.ui.servicesBack)
+          // Work without a result removes its last notice, which would hide the notices of the lab.
+          if (result || announcedStep) announce(result || (() => undefined))
           resolve()
         },
         (error: unknown) => (announcedStep ? announce((messages) => formatError(error, messages)) : reject(error))

@@ -31,9 +31,7 @@ const ignoreError =
 
 const deleteSnapshot = ignoreError('snapshot', 'delete', 'bench')
 
-/** The last release has no `--give-up`, because its `challenge end` deletes the run. */
-const endChallenge = async (build: Build): Promise<unknown> =>
-  quorate(build, 'challenge', '--give-up').catch(() => ignoreError('challenge', 'end')(build))
+const endChallenge = ignoreError('challenge', '--give-up')
 
 /** The mistake is new in each run, so the check cannot know yet that nothing more will change. */
 const listenOnLoopback = (build: Build): Promise<string> => {
@@ -67,9 +65,9 @@ const submitArgv = ['submit', '--student', 'bench', '--out', inCache('submission
 const submitting = { prepare: remove('submission.quorate'), after: remove('submission.quorate') } as const
 
 export const commandRows: readonly BenchRow[] = [
-  ...['labs', 'read galera', 'drill list'].map((command) => plainRow(command, { ...withoutLab, runs: 21 })),
+  plainRow('labs', { ...withoutLab, runs: 21, factor: 0.85 }),
+  ...['read galera', 'drill list'].map((command) => plainRow(command, { ...withoutLab, runs: 21 })),
   ...['lint', 'verify --replay memcached'].map((command) => plainRow(command, { ...withoutLab, runs: 3 })),
-  // The site has twice the bytes of the site of 0.9.0, in four times as many files.
   commandRow('read --all --html', ['read', '--all', '--html', inCache('site')], {
     ...withoutLab,
     runs: 5,
@@ -82,7 +80,8 @@ export const commandRows: readonly BenchRow[] = [
     before: async (build) => build === thisBuild && handIn(inCache('class'), 200)
   }),
   plainRow('up', { ...fewRuns, prepare: destroyTestbed }),
-  ...['doctor', 'status', 'snapshot list', 'exec all -- true'].map((command) => plainRow(command)),
+  ...['doctor', 'status', 'exec all -- true'].map((command) => plainRow(command)),
+  plainRow('snapshot list', { factor: 0.85 }),
   ...['memcached', 'haproxy', '--all'].map((labs) => commandRow(`check ${labs}, nothing done`, ['check', labs])),
   commandRow('check memcached, solved', ['check', 'memcached'], solved),
   commandRow('check memcached with a wrong file', ['check', 'memcached'], withWrongFile),
@@ -106,13 +105,8 @@ export const commandRows: readonly BenchRow[] = [
 export const onWholeCourse = { isOnlyByName: true, before: solveCourse } as const
 const once = { ...onWholeCourse, runs: 1, isLong: true } as const
 
-/** These rows take 45 minutes. Unless a row runs alone, its time includes the load of the other build's idle cluster. */
+/** These rows take half an hour. The time of a row includes the load of the other build's idle cluster. */
 export const wholeCourseRows: readonly BenchRow[] = [
-  commandRow('whole course: goto keystone, from untouched controllers', ['goto', 'keystone'], {
-    ...once,
-    isAlone: true,
-    before: (build) => destroyTestbed(build).then(() => quorate(build, 'up'))
-  }),
   ...['galera', 'pacemaker', 'haproxy', '--all'].map((labs) =>
     commandRow(`whole course: check ${labs}`, ['check', labs], { ...onWholeCourse, runs: 7 })
   ),

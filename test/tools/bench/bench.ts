@@ -9,6 +9,7 @@ import { gradebookRow } from './bench-gradebook.ts'
 import { journalRows } from './bench-journal.ts'
 import { liveRows } from './bench-live.ts'
 import { probeRunRows } from './bench-probe-runs.ts'
+import { startRows } from './bench-starts.ts'
 import { switchRows } from './bench-switch.ts'
 import { uiRows } from './bench-ui.ts'
 import { endWeb, webRows } from './bench-web.ts'
@@ -23,6 +24,7 @@ const rows = [
   ...commandRows,
   gradebookRow,
   ...journalRows,
+  ...startRows,
   ...wholeCourseRows,
   ...probeRunRows,
   handInRow,

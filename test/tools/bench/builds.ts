@@ -6,8 +6,8 @@ import { execa, execaNode } from 'execa'
 import { rootFolder } from '../../../src/base/root.ts'
 import { makeToolEnvironment, programFile } from '../program.ts'
 
-/** The budgets compare with this commit, which is version 0.9.0. */
-const lastRelease = process.env['BENCH_RELEASE'] ?? '5af5b29c'
+/** The budgets compare with this commit, which is version 0.13.0. */
+const lastRelease = process.env['BENCH_RELEASE'] ?? 'e5aa2e70'
 
 export interface Build {
   readonly name: string
@@ -70,3 +70,5 @@ export const destroyTestbed = async (build: Build): Promise<void> => {
   solvedStates.delete(build)
   await quorate(build, 'destroy').catch(() => undefined)
 }
+
+export const renewTestbed = (build: Build): Promise<unknown> => destroyTestbed(build).then(() => quorate(build, 'up'))

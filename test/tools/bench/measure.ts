@@ -11,6 +11,8 @@ export interface BenchRow {
   readonly unit: Unit
   /** This is the highest acceptable value. `release` allows `releaseFactor` times the value of the last release in the same run. */
   readonly budget: number | 'release' | undefined
+  /** With the budget `release`, this factor replaces `releaseFactor`. */
+  readonly factor?: number
   /** The share of the values that the budget is for: half of them, if nothing is said. */
   readonly share?: 0.95
   /** So many runs count; one before them, which does not, warms caches. */
@@ -33,7 +35,7 @@ export interface BenchRow {
 }
 
 /** A row with what was seen. */
-export interface Measured extends Pick<BenchRow, 'what' | 'unit' | 'budget' | 'share'> {
+export interface Measured extends Pick<BenchRow, 'what' | 'unit' | 'budget' | 'factor' | 'share'> {
   readonly values: readonly number[]
   readonly valuesOfRelease?: readonly number[] | undefined
 }
@@ -80,8 +82,8 @@ const shown = (value: number, unit: Unit): string =>
     ? `${(value / 1000).toFixed(1)} s`
     : `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`
 
-const findLimit = ({ budget, valuesOfRelease = [] }: Measured): number | undefined =>
-  budget === 'release' ? releaseFactor * percentile(valuesOfRelease, 0.5) : budget
+const findLimit = ({ budget, factor = releaseFactor, valuesOfRelease = [] }: Measured): number | undefined =>
+  budget === 'release' ? factor * percentile(valuesOfRelease, 0.5) : budget
 
 /** A row without a value is over its budget, too. */
 export const isOverBudget = (row: Measured): boolean => {

@@ -12,7 +12,7 @@ const beginSwitch = () => {
     return end.promise
   })
   const openNextUi = () => {
-    const notices: string[] = []
+    const notices: (string | undefined)[] = []
     backgroundWork.subscribe((notice) => notices.push(notice(en)))
     return notices
   }
@@ -33,7 +33,7 @@ describe('a switch in the UI', () => {
     const notices = openNextUi()
     end.resolve()
     await vi.waitUntil(() => notices.length === 2)
-    expect(notices).toEqual([expect.stringContaining('(mariadb)'), en.rollback.ui.servicesBack])
+    expect(notices).toEqual([expect.stringContaining('(mariadb)'), undefined])
   })
 
   it('reports a service that has not come back, also if that happens between two UIs', async () => {
