@@ -8,7 +8,7 @@ import { findCountedRun, listBrokenOff, listRuns } from '../drills/runs.ts'
 import type { JournalLine } from '../journal/journal-line.ts'
 import { countDrill } from './count-drill.ts'
 import type { Credit } from './grade.ts'
-import { type CreditRules } from './reductions.ts'
+import type { CreditRules } from './reductions.ts'
 
 type DrillFinding =
   /** The run that counts has no recording, or a recording that was changed. */

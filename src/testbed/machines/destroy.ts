@@ -13,7 +13,7 @@ import { clearPending, writePending } from '../../progress/store/pending.ts'
 import { removeHostServices } from '../host-services/host-services.ts'
 import { requireOwnTestbed } from './ownership.ts'
 import { requireManifest } from './require-manifest.ts'
-import { type TestbedContext } from './session.ts'
+import type { TestbedContext } from './session.ts'
 
 /** Lists the machines and networks that `destroy` would remove. */
 export const fetchBelongings = async (context: TestbedContext, of?: TestbedManifest): Promise<readonly Belonging[]> => {

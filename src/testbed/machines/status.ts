@@ -14,7 +14,7 @@ import type { PowerAction } from '../host-services/servers/power.ts'
 import { requireOwnTestbed } from './ownership.ts'
 import { findDebianRelease } from './release.ts'
 import { requireManifest } from './require-manifest.ts'
-import { type TestbedContext } from './session.ts'
+import type { TestbedContext } from './session.ts'
 
 /** `status --json` prints this document, with a version added. */
 export interface StatusDocument {

@@ -42,7 +42,7 @@ import { requireOwnTestbed } from './ownership.ts'
 import { prepareInTurn } from './prepare-in-turn.ts'
 import { chooseDebianRelease, readCourseBoxes } from './release.ts'
 import { requireManifest } from './require-manifest.ts'
-import { type TestbedContext } from './session.ts'
+import type { TestbedContext } from './session.ts'
 import { trustEachOther } from './trust.ts'
 
 export interface UpOptions {

@@ -14,8 +14,8 @@ export interface BackgroundWork extends Disposable {
    * Returns when the work has ended, or earlier when the shells work. The rest of its progress, its result and its
    * failure are then notices.
    */
-  runUntilShells(job: Job, work: (job: Job) => Promise<BackgroundNotice | void>): Promise<void>
-  /** A UI that opens later gets the last notice that no UI has shown. Returns a function that ends the subscription. */
+  runUntilShells(job: Job, work: (job: Job) => Promise<BackgroundNotice> | Promise<void>): Promise<void>
+  /** A later UI gets the last notice that no UI has shown. Returns a function that ends the subscription. */
   subscribe(show: (notice: BackgroundNotice) => void): () => void
 }
 
