@@ -65,7 +65,7 @@ const eventSchema = z.lazy(() =>
       score: z.number(),
       /** The digest covers the recording, without the learner's notes. */
       digest: z.string(),
-      /** A false alarm is practice. Version 0.8.0 and earlier did not mark false alarms, so those runs keep counting. */
+      /** A false alarm is practice. Version 0.8.0 and earlier did not mark them, so those runs keep counting. */
       isFalseAlarm: z.literal(true).optional()
     }),
     z.object({

@@ -36,7 +36,10 @@ export const createBackgroundWork = (): BackgroundWork => {
       job.signal.addEventListener('abort', stop)
       let announcedStep: string | undefined
       const report = (event: ProgressEvent): void => {
-        if (!event.hasShells) return job.report(event)
+        if (!event.hasShells) {
+          job.report(event)
+          return
+        }
         // The screen of the work aborts its job when it closes.
         job.signal.removeEventListener('abort', stop)
         resolve()

@@ -33,7 +33,7 @@ const asReport = (result: LabResult): CheckReport => ({ ...result, durationMs: 0
 
 const replays = new Map<Target, Promise<LabReplay>>()
 
-/** Each recording is replayed, and compared with the right setups, once for all tests. That takes most of their time. */
+/** Each recording is replayed, and compared with the right setups, once for all tests. That is most of their time. */
 const replayOf = (target: Target): Promise<LabReplay> =>
   replays.getOrInsertComputed(target, async () => {
     const replay = await replayLab(course, target.lab, { ...target, locale: 'en' })
