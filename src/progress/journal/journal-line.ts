@@ -2,6 +2,13 @@ import * as z from 'zod'
 import { challengeKinds, helpSteps } from '../../course/challenge/kinds.ts'
 
 const outcome = z.enum(['pass', 'fail', 'not-yet', 'blocked', 'error'])
+const outcomeNames = new Set<unknown>(outcome.options)
+
+/** `z.record` would copy each of the many thousand outcomes of a long journal. */
+const outcomesSchema = z.custom<Record<string, z.infer<typeof outcome>>>(
+  (value) =>
+    value instanceof Object && !Array.isArray(value) && Object.values(value).every((name) => outcomeNames.has(name))
+)
 
 /** The schema is built with the first line that is read, because building it is a tenth of a short command. */
 const eventSchema = z.lazy(() =>
@@ -15,7 +22,7 @@ const eventSchema = z.lazy(() =>
       outcome,
       points: z.number(),
       possible: z.number(),
-      checks: z.record(z.string(), outcome),
+      checks: outcomesSchema,
       /** The checks of these tasks ran on the files of the reference solution, and earned nothing. */
       solved: z.array(z.string()).optional(),
       /** The hand-in or grade that ran these checks began at this time. The results describe the state of that time. */
@@ -138,11 +145,14 @@ export type JournalEvent = z.infer<typeof eventSchema> & { readonly workspace?: 
 const headSchema = z.object({ at: z.string(), previous: z.string(), workspace: z.string().optional() })
 
 /** A line is an event with its time and the hash of the previous line. */
-export const lineSchema = z.intersection(headSchema, eventSchema)
-export type JournalLine = z.infer<typeof lineSchema> & {
-  /** The line was written with other controllers than the controllers of this home. */
-  readonly isImported?: true
-}
+export type JournalLine = z.infer<typeof headSchema> &
+  z.infer<typeof eventSchema> & {
+    /** The line was written with other controllers than the controllers of this home. */
+    readonly isImported?: true
+  }
+
+/** An intersection of the two schemas would take twice as long. @throws for a value that is no line */
+export const parseLine = (value: unknown): JournalLine => ({ ...headSchema.parse(value), ...eventSchema.parse(value) })
 
 /** Returns a text that identifies a line in all copies of a journal, even after an import has moved the line. */
 export const identifyLine = (line: JournalLine): string => {
@@ -152,3 +162,9 @@ export const identifyLine = (line: JournalLine): string => {
   const { previous: _, isImported: __, ...content } = line
   return JSON.stringify(Object.entries(content).sort(([first], [second]) => first.localeCompare(second)))
 }
+
+/** Equal results in a journal share the object of their checks, and a long journal has thousands of results. */
+const passedChecks = new WeakMap<object, string[]>()
+
+export const listPassedChecks = ({ checks }: Extract<JournalLine, { event: 'checked' }>): string[] =>
+  passedChecks.getOrInsertComputed(checks, () => Object.keys(checks).filter((id) => checks[id] === 'pass'))

@@ -10,7 +10,7 @@ import { waitForLock } from '../store/lock.ts'
 import { findTestbedId, readOpenWorkspace } from '../store/manifest.ts'
 import { selectCurrentLines } from './attempts.ts'
 import { markImported } from './imported.ts'
-import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.ts'
+import { type JournalEvent, type JournalLine, parseLine } from './journal-line.ts'
 import { splitExamResults, upgradeJournal } from './upgrade-journal.ts'
 
 export type { JournalEvent, JournalLine }
@@ -35,7 +35,7 @@ const parseLines = (written: readonly string[]): JournalLine[] => {
     const event = text.slice(start.length)
     const same = known.get(event)
     if (same !== undefined && at !== undefined && previous !== undefined) return { ...same, at, previous }
-    const line = lineSchema.parse(JSON.parse(text))
+    const line = parseLine(JSON.parse(text))
     if (line.at === at && line.previous === previous) known.set(event, line)
     return line
   })

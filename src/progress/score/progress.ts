@@ -8,7 +8,7 @@ import {
   listFactChecks
 } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
-import type { JournalLine } from '../journal/journal-line.ts'
+import { type JournalLine, listPassedChecks } from '../journal/journal-line.ts'
 import { listLinesOfLab } from './lines-of-lab.ts'
 
 /** A better state is a snapshot in which a lab has more points than on the controllers now. */
@@ -77,12 +77,13 @@ export const computeProgress = (
   const progress = new Map<string, LabProgress>()
   for (const lab of labs) {
     const events = withoutEarlierRepeats(listLinesOfLab(journal, lab.id))
+    const factChecks = listFactChecks(lab)
     const hints: Record<string, number> = {}
     const answers: Record<string, boolean> = {}
     const firstAnswers: Record<string, string> = {}
     const understood = new Set<string>()
     const passedOnOwnFiles = new Set<string>()
-    let checks: Record<string, Outcome> = {}
+    const checks: Record<string, Outcome> = {}
     const passedAt: Record<string, string> = {}
     let checkPoints = 0
     let factPoints = 0
@@ -97,15 +98,17 @@ export const computeProgress = (
       if (line.event === 'answered') firstAnswers[line.question] ??= line.answer
       if (line.event === 'answered' && line.right) understood.add(line.question)
       if (line.event === 'checked') {
-        checks = { ...checks, ...line.checks }
         const given = lab.checks.filter(({ task }) => line.solved?.includes(task))
         const isOwnPass = (id: string): boolean => line.checks[id] === 'pass' && !given.some((check) => check.id === id)
         // The sum in a line may be from before the course set its own points.
         if (lab.writtenPoints === undefined)
           checkPoints = Math.max(checkPoints, line.points - sumOf(given, (id) => line.checks[id] === 'pass'))
-        factPoints = Math.max(factPoints, sumOf(listFactChecks(lab), isOwnPass))
-        for (const id of Object.keys(line.checks).filter(isOwnPass)) passedOnOwnFiles.add(id)
-        for (const [id, outcome] of Object.entries(line.checks)) if (outcome === 'pass') passedAt[id] = line.at
+        factPoints = Math.max(factPoints, sumOf(factChecks, isOwnPass))
+        Object.assign(checks, line.checks)
+        for (const id of listPassedChecks(line)) {
+          passedAt[id] = line.at
+          if (isOwnPass(id)) passedOnOwnFiles.add(id)
+        }
       }
     }
     // Checks have to pass together. Experiments run one at a time, so each experiment counts from its first pass on.

@@ -1,4 +1,4 @@
-import type { JournalLine } from '../journal/journal.ts'
+import { type JournalLine, listPassedChecks } from '../journal/journal-line.ts'
 import { type Contents, type LabWork, noContents, noWork } from '../store/contents.ts'
 import type { SavedSnapshot, TestbedManifest } from '../store/manifest.ts'
 import {
@@ -70,16 +70,20 @@ const withWork = (contents: Contents, lab: string, work: LabWork): Contents => (
   labs: { ...contents.labs, [lab]: work }
 })
 
-const afterChecks = (contents: Contents, { lab, checks, at }: Extract<JournalLine, { event: 'checked' }>): Contents => {
-  const passed = Object.keys(checks).filter((id) => checks[id] === 'pass')
+const afterChecks = (contents: Contents, line: Extract<JournalLine, { event: 'checked' }>): Contents => {
+  const { lab, checks, at } = line
+  const passed = listPassedChecks(line)
   const work = contents.labs[lab]
   if (work === undefined && passed.length === 0) return contents
   const { reached, passing, solved } = work ?? noWork
+  // A run of all checks that repeats the result before it changes nothing, and a long journal has many such runs.
+  if (passing === passed) return contents
+  const others = passing.filter((id) => checks[id] === undefined)
   return withWork(contents, lab, {
     reached: passed.every((id) => Object.hasOwn(reached, id))
       ? reached
       : { ...Object.fromEntries(passed.map((id) => [id, at])), ...reached },
-    passing: [...passing.filter((id) => checks[id] === undefined), ...passed],
+    passing: others.length === 0 ? passed : [...others, ...passed],
     solved
   })
 }
