@@ -50,7 +50,6 @@ describe('the package', () => {
       'src/testbed/machines/emulated.sh',
       'src/testbed/machines/network-trial.pl',
       'src/testbed/solving/renew-files.sh',
-      'src/testbed/solving/share-apt.bash',
       ...filesBelow('src/probes').filter((path) => !path.endsWith('.ts')),
       'src/cli/vm/lab-host.sh',
       ...(await listRecipeFiles(image)).map((file) => `${image}/${file}`)

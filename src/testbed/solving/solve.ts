@@ -1,11 +1,11 @@
-import { basename, join } from 'node:path'
+import { basename } from 'node:path'
 import { readText } from '../../base/files/read-text.ts'
 import type { Job } from '../../base/job.ts'
-import { rootFolder } from '../../base/root.ts'
 import { nodeNames } from '../../base/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { listSolutionScripts } from '../../course/scripts.ts'
 import type { Values } from '../../course/variables.ts'
+import { dropCommentLines } from '../../probes/setup/names.ts'
 import { appendJournal } from '../../progress/journal/journal.ts'
 import type { Testbed } from '../../progress/store/testbed.ts'
 import { noteSolution } from '../explaining/command-log.ts'
@@ -21,8 +21,6 @@ export type OnSolve = (lab: CourseLab, task: string) => void
 /** This callback runs before each task, which waits for it. With the result `false`, the task is left out. */
 export type OnTask = (task: string) => unknown
 
-const shareAptFile = join(rootFolder, 'src/testbed/solving/share-apt.bash')
-
 /** Runs a script on all controllers, perhaps beside the scripts of other labs. */
 const runInTurn = (
   open: Testbed,
@@ -31,9 +29,9 @@ const runInTurn = (
   values: Values,
   { signal }: Job
 ): Promise<void> =>
-  turns.runScript(async (isShared) =>
-    runText(open, name, isShared ? `${await readText(shareAptFile)}${text}` : text, nodeNames, values, signal)
-  )
+  turns.runScript(() => runText(open, name, text, nodeNames, values, signal), {
+    usesApt: /\b(?:apt|apt-get|dpkg)\s/.test(dropCommentLines(text))
+  })
 
 /** Applies the reference solution of a lab, or a route. @returns the tasks done */
 export const applySolution = async (

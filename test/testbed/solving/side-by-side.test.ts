@@ -65,7 +65,8 @@ describe('solving labs side by side', () => {
         const solving = solveSideBySide(
           needsQuiet.map((_, at) => labOf(`${at}`)),
           async ({ id }, turns) => {
-            for (const isTouchy of needsQuiet[Number(id)]!) await turns.runScript(script(isTouchy))
+            for (const isTouchy of needsQuiet[Number(id)]!)
+              await turns.runScript(script(isTouchy), { usesApt: Number(id) % 2 === 0 })
           }
         )
         await scheduler.waitFor(solving)
@@ -78,14 +79,32 @@ describe('solving labs side by side', () => {
   it('reports a script that also fails alone, after the other labs have ended, and skips the labs that need it', async () => {
     const events: string[] = []
     const solving = solveSideBySide([labOf('bad'), labOf('good'), labOf('later', ['bad'])], ({ id }, turns) =>
-      turns.runScript(async (isShared) => {
+      turns.runScript(async () => {
         await setImmediate()
-        events.push(`${id} ${isShared ? 'shared' : 'alone'}`)
+        events.push(id)
         if (id === 'bad') throw tooSlow()
       })
     )
     await expect(solving).rejects.toThrow('script-too-slow')
-    expect(events).toEqual(['bad shared', 'good shared', 'bad alone'])
+    expect(events).toEqual(['good', 'bad', 'bad'])
+  })
+
+  it('lets one lab at a time use apt, the later labs first, while the other scripts go on', async () => {
+    const events: string[] = []
+    await solveSideBySide([labOf('early'), labOf('plain'), labOf('middle'), labOf('late')], ({ id }, turns) =>
+      turns.runScript(
+        async () => {
+          events.push(`+${id}`)
+          await setImmediate()
+          events.push(`-${id}`)
+        },
+        { usesApt: id !== 'plain' }
+      )
+    )
+    expect(events.filter((event) => !event.includes('plain')).join(' ')).toBe(
+      '+late -late +middle -middle +early -early'
+    )
+    expect(events.indexOf('+plain')).toBeLessThan(events.indexOf('-late'))
   })
 
   it('does not repeat a script that has failed without company', async () => {

@@ -13,12 +13,12 @@ const timeUndoUntilShell = async ({ program, environment }: Build): Promise<numb
   const ui = openTerminal([program, 'monitoring'], { columns: 120, rows: 36 }, environment)
   const pressUntil = (keys: string, shown: RegExp): Promise<void> => {
     ui.press(keys)
-    return ui.until((screen) => shown.test(screen), 600_000)
+    return ui.until((screen) => shown.test(screen), 300_000)
   }
   await pressUntil('', /✔ /)
   const took = await timed(async () => {
     await pressUntil('U', /y does it/)
-    await pressUntil('y', /─ Lesson/)
+    await pressUntil('y', / Lesson [─━]/)
     await pressUntil('1', /controller1:~#/)
     await pressUntil('echo back$?\r', /back0/)
   })()
