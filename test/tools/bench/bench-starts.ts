@@ -9,8 +9,8 @@ const longRow = { unit: 'ms', runs: 1, isLong: true, isOnlyByName: true, isAlone
 const timeCommand = (...argv: readonly string[]) => timed((build) => quorate(build, ...argv))
 
 /** Times an undo in the UI, from its key until a shell has run a command. */
-const timeUndoUntilShell = async ({ program, environment }: Build): Promise<number> => {
-  const ui = openTerminal([program, 'monitoring'], { columns: 120, rows: 36 }, environment)
+const timeUndoUntilShell = async (build: Build): Promise<number> => {
+  const ui = openTerminal([build.program, 'monitoring'], { columns: 120, rows: 36 }, build.environment)
   const pressUntil = (keys: string, shown: RegExp): Promise<void> => {
     ui.press(keys)
     return ui.until((screen) => shown.test(screen), 300_000)
@@ -22,7 +22,8 @@ const timeUndoUntilShell = async ({ program, environment }: Build): Promise<numb
     await pressUntil('1', /controller1:~#/)
     await pressUntil('echo back$?\r', /back0/)
   })()
-  await pressUntil('', /U undoes it/)
+  // The check waits for the end of the rollback.
+  await quorate(build, 'check', 'galera')
   ui.kill('SIGTERM')
   await ui.ended
   return took
