@@ -22,7 +22,7 @@ export const isScriptError = (error: unknown): error is QuorateError =>
 
 const createTurns = (): Turns => {
   // apt refuses a second call while a call runs.
-  const useApt = pLimit(1)
+  const inAptTurn = pLimit(1)
   const running = new Set<Promise<void>>()
   let startedScripts = 0
   let lastAlone: Promise<unknown> = Promise.resolve()
@@ -49,7 +49,7 @@ const createTurns = (): Turns => {
     await runAlone(run)
   }
   return {
-    runScript: (run, options) => (options?.usesApt ? useApt(() => runBeside(run)) : runBeside(run)),
+    runScript: (run, options) => (options?.usesApt ? inAptTurn(() => runBeside(run)) : runBeside(run)),
     runAlone
   }
 }
