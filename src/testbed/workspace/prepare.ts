@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { QuorateError } from '../../base/errors.ts'
 import { readText } from '../../base/files/read-text.ts'
 import type { Job } from '../../base/job.ts'
+import { pause } from '../../base/pause.ts'
 import { nodeNames } from '../../base/topology.ts'
 import { suppliesFolder } from '../../course/challenge/sheet.ts'
 import { type CourseLab, listPackageSets } from '../../course/course.ts'
@@ -86,6 +87,9 @@ const buildFrom = async (
 export const prepareControllers = async (open: Testbed, start: Start, job: Job): Promise<Testbed> =>
   buildFrom(open, undefined, start, await stampStart(start), job)
 
+/** Within this many milliseconds after a long freeze, Galera loses its primary component, and forms it again. */
+const afterFreeze = 4000
+
 /**
  * Brings the controllers from any state to a start, and keeps that start for later workspaces with the same values.
  * @param checked these labs have to pass there
@@ -114,8 +118,10 @@ export const reachSolvedStart = async (
   if (!(await waitUntilLabs('right', built, checked, start.values, job))) return forgetBase()
   if (base?.stamps.length === stamps.all.length) return built
   const kept = await keepSolvedStart(built, stamps, job)
-  // Galera may lose its majority if a mistake stops a node directly after the snapshot has frozen all three.
-  return !breaksNext || (await waitUntilLabs('right', kept, checked, start.values, job)) ? kept : undefined
+  if (!breaksNext) return kept
+  // The script of a mistake would fail while a cluster forms again after the freeze.
+  await pause(afterFreeze * getSlowness(kept), job.signal)
+  return (await waitUntilLabs('right', kept, checked, start.values, job)) ? kept : undefined
 }
 
 /** The checks may take this many milliseconds to follow a change on a fast machine. */
