@@ -70,6 +70,7 @@ tasks:
           在 Debian 上，服务器先读 `conf.d`，再读 `mariadb.conf.d`，各自按文件名排序，所以只有排在 `50-server.cnf` 后面的文件才能覆盖它的值。服务器只读某些小节，`[mysqld]` 和 `[galera]` 在其中。如果文件是对的，运行中的服务器却用着别的值，说明修改文件之后还没有重启服务器。
 
   - id: form
+    startsServices: true
     title:
       en: Bootstrap one node, and let the others join
       zh-CN: 引导一个节点，让其余节点加入

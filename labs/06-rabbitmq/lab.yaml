@@ -94,6 +94,7 @@ tasks:
           名称在 `/etc/rabbitmq/rabbitmq-env.conf` 里设置，地址在 `/etc/rabbitmq/rabbitmq.conf` 里设置；两者在每个控制节点上都不同，都在启动时读取。25672 端口是给其他节点用的，保持原样即可。
 
   - id: cluster
+    startsServices: true
     buildMinutes: 10
     title:
       en: Make one cluster, in which a minority stops

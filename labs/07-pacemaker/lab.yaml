@@ -42,6 +42,7 @@ tasks:
           没有 corosync，Pacemaker 就无法运行，所以先看 corosync。它需要你在下一个任务里写的配置。两个服务还都要开机自启：节点被隔离之后会重启，那时无人值守。
 
   - id: membership
+    startsServices: true
     endsSitting: true
     title:
       en: One membership of three, over two links

@@ -76,7 +76,7 @@ export class Checkpoints {
     for (const group of groups.filter((labs) => labs.length > 0)) {
       await solveSideBySide(group, (lab, turns) => {
         const onTask = (name: string): void => this.#onPart(lab, { kind: 'solve', name })
-        return applySolution(this.#open, lab, study.values, job, { onTask, turns })
+        return applySolution(this.#open, lab, study.values, job, { onTask, turns, isForStart: true })
       })
       // A snapshot directly after the solution can lack a new queue, which RabbitMQ has not written to its disk yet.
       const needed = group.flatMap((lab) => listNeededLabs(study.course, lab))

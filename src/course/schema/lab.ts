@@ -12,6 +12,10 @@ const task = z.strictObject({
   rebuilds: nodeName
     .optional()
     .describe('The controller that the learner rebuilds in this task. The solution does that before its script'),
+  startsServices: z
+    .literal(true)
+    .optional()
+    .describe("This task's script starts the lab's services. While a start is built, earlier scripts start no service"),
   demonstration: z
     .literal(true)
     .optional()

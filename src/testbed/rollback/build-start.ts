@@ -44,7 +44,7 @@ export const solveTasks = (
   options: {
     readonly only?: readonly string[] | undefined
     readonly turns?: Turns | undefined
-    readonly hasTools?: boolean
+    readonly isForStart?: boolean
   } = {}
 ): Promise<readonly string[]> =>
   solveForLearner(open, lab, study.values, job, {
@@ -104,7 +104,7 @@ const solveRequired = async (
     const tasks: readonly string[] = [...missing, ...(isHarmed ? await lostTasks() : [])]
     if (tasks.length === 0) return
     const earned = [...findEarnedTasks(study.journal, lab), ...tasks.filter((task) => !missing.includes(task))]
-    await solveTasks(open, study, { lab, tasks, earned }, job, onSolve, { turns, hasTools: begunCount === 0 })
+    await solveTasks(open, study, { lab, tasks, earned }, job, onSolve, { turns, isForStart: begunCount === 0 })
     hasSolved = true
   }
   for (const lab of plan.required.slice(0, begunCount)) await solve(lab)
@@ -114,6 +114,14 @@ const solveRequired = async (
 /** Tells whether the plan restores the saved start of the lab, and has nothing to solve. */
 export const isStartReady = ({ base, solving }: ChangePlan, lab: CourseLab): boolean =>
   base?.role === 'start' && base.lab === lab.id && solving.length === 0
+
+/** Takes the last steps after a saved start has been restored. */
+export const enterSavedStart = async (open: Testbed, plan: ChangePlan, lab: CourseLab, job: Job): Promise<void> => {
+  // A start that was saved before a shell was opened can lack the packages.
+  await providePackages(open, lab, job)
+  await appendJournal(open.home, { event: 'went-to', lab: lab.id })
+  if (!plan.base?.isChecked) await scanWork(open, plan.study.course.folder)
+}
 
 /**
  * Takes the controllers from the base of a plan to the start of a lab, and saves that start.

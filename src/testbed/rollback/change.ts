@@ -32,7 +32,7 @@ import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
 import { saveUndoPoint } from '../snapshots/undo-points.ts'
 import { lacksDefects } from '../solving/plant.ts'
 import type { OnSolve } from '../solving/solve.ts'
-import { buildStart, isStartReady } from './build-start.ts'
+import { buildStart, enterSavedStart, isStartReady } from './build-start.ts'
 import {
   type ChangePlan,
   type ChangeRequest,
@@ -156,8 +156,11 @@ const replaceState = async (
   const { request, base, study, solving } = plan
   const open = await (base === undefined ? prune(before) : restore(before, plan, base, job, prune))
   const last = solving.at(-1)
-  if (request.kind === 'start') await buildStart(open, plan, requireLabToWorkOn(study, request.lab), job, onSolve)
-  else if (request.kind === 'solve' && last !== undefined) {
+  if (request.kind === 'start') {
+    const lab = requireLabToWorkOn(study, request.lab)
+    // The learner may already work on a saved start, so that start is neither verified nor repaired.
+    await (endsWithRestore(plan) ? enterSavedStart(open, plan, lab, job) : buildStart(open, plan, lab, job, onSolve))
+  } else if (request.kind === 'solve' && last !== undefined) {
     if (request.fromStart) await buildStart(open, { ...plan, solving: solving.slice(0, -1) }, last.lab, job, onSolve)
     else await noteLabOpened(open.home, study, last.lab)
     return solveLab(await reloadManifest(open), study, last, job, {
@@ -219,6 +222,9 @@ export const performChange = (
     const used = request.kind === 'undo' && saved !== undefined ? base?.name : undefined
     const prune: Prune = (testbed) =>
       pruneUndoPoints(testbed, study.course.folder, { ...job, report: () => undefined }, used)
+    // While the services come up, the learner can open another lab, which then has to stay the current lab.
+    if (request.kind === 'start' && endsWithRestore(plan))
+      await noteLabOpened(open.home, study, requireLabToWorkOn(study, request.lab))
     const replacing = endsWithRestore(plan) ? await announceSettling(open.home, job) : job
     const solution = await replaceState(await reloadManifest(open), plan, replacing, hooks, prune)
     const { present } = (await openStudy(open.home, study.course.folder)).timeline

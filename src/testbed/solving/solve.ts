@@ -33,24 +33,44 @@ const runInTurn = (
     usesApt: /\b(?:apt|apt-get|dpkg)\s/.test(dropCommentLines(text))
   })
 
+/**
+ * Makes the beginning of a script's first line, which keeps the numbers of its lines right. With `SYSTEMD_OFFLINE`,
+ * systemctl ignores each start, stop and reload, also in the scripts of packages.
+ * @param firstStart the index of the script that starts the services
+ */
+const postponeStarts = (index: number, firstStart: number): string => {
+  if (index < firstStart) return 'export SYSTEMD_OFFLINE=1; '
+  return index === firstStart && index > 0 ? 'systemctl daemon-reload; ' : ''
+}
+
+interface SolutionOptions {
+  readonly route?: string
+  readonly onTask?: OnTask
+  readonly turns?: Turns | undefined
+  /** Only reference solutions have run on the controllers, and nobody looks at the states between the tasks. */
+  readonly isForStart?: boolean | undefined
+}
+
 /** Applies the reference solution of a lab, or a route. @returns the tasks done */
 export const applySolution = async (
   open: Testbed,
   lab: CourseLab,
   values: Values,
   job: Job,
-  options: { readonly route?: string; readonly onTask?: OnTask; readonly turns?: Turns } = {}
+  options: SolutionOptions = {}
 ): Promise<readonly string[]> => {
   const { turns = noTurns } = options
   const scripts = await listSolutionScripts(lab, options.route)
   if (lab.packages.length > 0) await turns.runAlone(() => providePackages(open, lab, job))
   await makeDefects(open, lab, values, job)
   const done: string[] = []
-  for (const { task, file } of scripts) {
+  const firstStart = options.isForStart ? lab.tasks.findIndex(({ startsServices }) => startsServices) : 0
+  for (const [index, { task, file }] of scripts.entries()) {
     if ((await options.onTask?.(task)) === false) continue
     const node = lab.tasks.find(({ id }) => id === task)?.rebuilds
     if (node !== undefined) await ensureRebuilt(open, node, job)
-    await runInTurn(open, turns, { name: basename(file), text: await readText(file) }, values, job)
+    const text = postponeStarts(index, firstStart) + (await readText(file))
+    await runInTurn(open, turns, { name: basename(file), text }, values, job)
     await noteSolution(open, { lab: lab.id, task })
     done.push(task)
   }
@@ -80,18 +100,15 @@ export const solveForLearner = async (
     own,
     onTask,
     turns = noTurns,
-    hasTools = false
-  }: {
+    isForStart
+  }: Pick<SolutionOptions, 'turns' | 'isForStart'> & {
     readonly only?: readonly string[] | undefined
     readonly own?: OwnWork
     readonly onTask: (task: string) => void
-    readonly turns?: Turns | undefined
-    /** Only reference solutions have run on the controllers, and they have installed their tools. */
-    readonly hasTools?: boolean
   }
 ): Promise<readonly string[]> => {
   // The learner may have done a task, or an earlier lab, without these tools.
-  if (own !== undefined && !hasTools && lab.tools !== undefined) {
+  if (own !== undefined && !isForStart && lab.tools !== undefined) {
     if (lab.packages.length > 0) await turns.runAlone(() => providePackages(open, lab, job))
     job.report({ step: 'install-packages' })
     const install = `apt-get update -qq && apt-get install -y -qq ${lab.tools.join(' ')}`
@@ -100,6 +117,7 @@ export const solveForLearner = async (
   let hasChanged = false
   return applySolution(open, lab, values, job, {
     turns,
+    isForStart,
     onTask: async (id) => {
       if (only?.includes(id) === false) return false
       const isOwn = own?.tasks.includes(id)

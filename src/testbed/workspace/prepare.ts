@@ -72,7 +72,7 @@ const buildFrom = async (
   const missing = [...stamps.ofSolved].flatMap(([lab, stamp]) => (base?.stamps.includes(stamp) ? [] : lab))
   await using _download = downloadAhead(fresh, missing.length === 0 ? [] : [...missing, ...labs, ...later])
   await solveSideBySide(missing, (lab, turns) =>
-    applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task), turns })
+    applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task), turns, isForStart: true })
   )
   for (const lab of labs) {
     // A sheet may point to the manual in an optional package.
