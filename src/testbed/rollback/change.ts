@@ -76,8 +76,10 @@ const endsWithRestore = (plan: ChangePlan): boolean => {
   const { request, base, study } = plan
   if (request.kind !== 'start') return request.kind === 'restore' || request.kind === 'undo'
   const lab = requireLabToWorkOn(study, request.lab)
-  // A start of the course with unknown contents is checked after its restore, and new work would falsify that check.
-  return isStartReady(plan, lab) && (base?.isChecked === true || isStandalone(study.course, lab))
+  // A start of the course is checked after its restore if its contents are unknown, or if its checks have to unlock
+  // the lab. New work would falsify that check.
+  const isKnown = base?.isChecked === true && study.progress.get(lab.id)?.state !== 'locked'
+  return isStartReady(plan, lab) && (isKnown || isStandalone(study.course, lab))
 }
 
 export interface ChangeHooks {

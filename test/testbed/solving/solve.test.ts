@@ -6,7 +6,7 @@ import { findDoneTasks } from '../../../src/progress/score/earned.ts'
 import { locateHome } from '../../../src/progress/store/home.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/progress/store/manifest.ts'
 import { requireCourseLab } from '../../../src/progress/study/study.ts'
-import { solveForLearner } from '../../../src/testbed/solving/solve.ts'
+import { applySolution, solveForLearner } from '../../../src/testbed/solving/solve.ts'
 import { silentJob } from '../../support/debian.ts'
 import { folderWith } from '../../support/folder.ts'
 import { loadSharedCourse } from '../../support/shared-course.ts'
@@ -83,4 +83,30 @@ describe('a solution after some work by hand', () => {
       )
     ).toEqual(['pager'])
   })
+})
+
+describe('the solution of rabbitmq', () => {
+  const lab = requireCourseLab(course, 'rabbitmq')
+  const listScriptsWithoutStarts = async (tasks: typeof lab.tasks, isForStart: boolean) => {
+    const [home, manifest] = [locateHome({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+    const identity = getTestbedIdentity(manifest)
+    const names = new Set<string | undefined>()
+    const exec = async (_node: string, command: readonly string[]) => {
+      if (command.join().includes('SYSTEMD_OFFLINE=1')) names.add(command.at(-1))
+      return { exitCode: 0, stdout: '', stderr: '' }
+    }
+    const open = { home, manifest, controllers: { ...new Machines().bound(identity), exec } }
+    const values = drawValues(course.file.variables, 'seed', identity.topology)
+    await applySolution(open, { ...lab, tasks }, values, silentJob, { isForStart })
+    return [...names]
+  }
+
+  it('starts no broker before the task that forms the cluster, while a start is built', async () =>
+    expect(await listScriptsWithoutStarts(lab.tasks, true)).toEqual(['01-install.sh', '02-cookie.sh', '03-address.sh']))
+
+  it('starts the brokers in each task if the start ends before that task', async () =>
+    expect(await listScriptsWithoutStarts(lab.tasks.slice(0, 3), true)).toEqual([]))
+
+  it('starts the brokers in each task if a learner asks for the solution', async () =>
+    expect(await listScriptsWithoutStarts(lab.tasks, false)).toEqual([]))
 })
