@@ -153,6 +153,8 @@ it('the lesson counts once, and its page is not kept as the place of the homewor
   window.press('L')
   await window.shows('After this lab, you can')
   window.press('E')
+  await window.shows('This pauses the challenge')
+  window.press('y')
   expect(await window.exited).toMatchObject({ target: 'follow' })
   expect([await helpOf(window), (await readPlaces(window.home)).lessons]).toEqual([1, {}])
 })

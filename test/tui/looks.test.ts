@@ -87,7 +87,7 @@ describe('for a screen reader, every screen', () => {
     const window = await openWindow({ looks: { spoken: true } })
     await window.shows('Heading: Quorum: who may decide', /nodes: 2\nmajority: 2\nmay be lost: 0/)
     window.press(key.right)
-    await window.shows(/Code:\nping -c 1 10\.77\.0\.10\nEnd\./)
+    await window.shows(/Code on controller1:\nping -c 1 10\.77\.0\.10\nEnd\./)
     window.press(key.right)
     await window.shows('the guide (https://docs.openstack.org/ha-guide/)', /Note:\nA note beside it\.\nEnd\./)
   })

@@ -64,7 +64,6 @@ const scriptRows = ({ on, script }: RevealedMistake, page: FailurePage): readonl
 
 const pairRows = ({ own, reference }: SettingPair, page: FailurePage): readonly string[] => {
   const { labels } = page.messages.challenge.review
-  if (own === reference) return labelled(labels.same, 'quiet', own ?? '', page)
   return [
     ...(own === undefined ? [] : labelled(labels.own, 'warning', own, page)),
     ...(reference === undefined ? [] : labelled(labels.reference, 'accent', reference, page))
@@ -79,10 +78,15 @@ export const layOutReview = (review: Review, page: FailurePage): readonly string
     .flatMap(({ checks }) => checks)
     .flatMap(({ title, why }) => [...textRows(title, page, 'accent'), ...textRows(why.replaceAll(/\s+/g, ' '), page)])
   const looks = commands.map((text) => ({ label: 'look', text }) as const)
-  const ofPlaces = [...Map.groupBy(settings, ({ place }) => place)].flatMap(([place, pairs]) => [
-    ...textRows(namePlainly(place, page), page, 'accent'),
-    ...pairs.flatMap((pair) => pairRows(pair, page))
-  ])
+  const different = settings.filter(({ own, reference }) => own !== reference)
+  const sameCount = settings.length - different.length
+  const ofPlaces = [
+    ...[...Map.groupBy(different, ({ place }) => place)].flatMap(([place, pairs]) => [
+      ...textRows(namePlainly(place, page), page, 'accent'),
+      ...pairs.flatMap((pair) => pairRows(pair, page))
+    ]),
+    ...(sameCount === 0 ? [] : textRows(words.same(sameCount), page, 'quiet'))
+  ]
   return [
     ...titled(
       page.messages.challenge.complaint.title,

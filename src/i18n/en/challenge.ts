@@ -104,10 +104,10 @@ export const challenge = {
       right: 'right',
       missing: 'missing',
       wrong: 'mistake',
-      same: 'same',
       own: 'yours',
       reference: 'reference'
     },
+    same: (count: number) => `${count} ${count === 1 ? 'setting is' : 'settings are'} the same as in the reference.`,
     empty: 'Quorate has kept nothing of this run.'
   },
   menu: {
@@ -120,10 +120,12 @@ export const challenge = {
     about: {
       task: 'You build this task without the lesson. The earlier tasks are done. It gives no points.',
       build: 'You build the lab on fresh controllers, without the lesson.',
-      repair: 'You get the finished lab with a mistake in it, and repair it.'
+      repair: 'You get the finished lab with a mistake in it, and repair it.',
+      paused: 'You go on where you left this challenge. Your work in it is kept.'
     },
     isSaved: 'Your own cluster is saved, and comes back afterwards.',
-    keys: (hasReview: boolean) => `Up, Down: choose. Enter: begin. ${hasReview ? 'w: last review. ' : ''}Esc: back.`
+    keys: (p: { isPaused: boolean; hasReview: boolean }) =>
+      `Up, Down: choose. Enter: ${p.isPaused ? 'go on' : 'begin'}. ${p.hasReview ? 'w: last review. ' : ''}Esc: back.`
   },
   inUi: {
     sheet: 'Sheet',
@@ -141,6 +143,7 @@ export const challenge = {
     preparingKeys: 'Up, Down, Space: read the sheet. Ctrl-C: stop.',
     reviewKeys: 'Up, Down, Space: read. Enter: go on.',
     goOn: 'Go on?',
+    pausing: 'This pauses the challenge, and brings your own cluster back. Your work in the challenge is kept.',
     only: 'This key works only in a challenge. B begins one.',
     offer: 'Can you do it without the lesson? Press B to build one task, or the whole lab.',
     offerRepair: 'P gives you a new mistake to find and repair.',

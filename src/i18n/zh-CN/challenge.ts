@@ -86,7 +86,8 @@ export const challenge = {
     placeOn: (p: { place: string; nodes: string }) => `${p.place}（${p.nodes}）`,
     settings: '你的设置与参考解答的对照',
     aboutSettings: '下面是 controller1 上的设置。与参考解答不同的设置也可能是对的。',
-    labels: { right: '正确', missing: '缺少', wrong: '错误', same: '相同', own: '你的', reference: '参考' },
+    labels: { right: '正确', missing: '缺少', wrong: '错误', own: '你的', reference: '参考' },
+    same: (count: number) => `有 ${count} 项设置与参考解答相同。`,
     empty: 'Quorate 没有保留这一次的内容。'
   },
   menu: {
@@ -99,10 +100,12 @@ export const challenge = {
     about: {
       task: '你将不看讲义搭建这一项任务。前面的任务都已完成。这项挑战不计分。',
       build: '你将在全新的控制节点上，不看讲义搭建这个实验。',
-      repair: '你将拿到已完成但带有错误的实验，并修复它。'
+      repair: '你将拿到已完成但带有错误的实验，并修复它。',
+      paused: '你将从上次离开的地方继续这项挑战。你在其中的工作都还在。'
     },
     isSaved: '你自己的集群会先保存，结束后恢复。',
-    keys: (hasReview: boolean) => `上下键：选择。Enter：开始。${hasReview ? 'w：上一次的复盘。' : ''}Esc：返回。`
+    keys: (p: { isPaused: boolean; hasReview: boolean }) =>
+      `上下键：选择。Enter：${p.isPaused ? '继续' : '开始'}。${p.hasReview ? 'w：上一次的复盘。' : ''}Esc：返回。`
   },
   inUi: {
     sheet: '任务单',
@@ -119,6 +122,7 @@ export const challenge = {
     progress: (p: { doing: string; elapsed: string }) => `${p.elapsed} 终端还不能使用。${p.doing}…`.trim(),
     preparingKeys: '上下键、空格：阅读任务单。Ctrl-C：停止。',
     reviewKeys: '上下键、空格：阅读。Enter：继续。',
+    pausing: '这会暂停挑战，并恢复你自己的集群。你在挑战中的工作会保留。',
     goOn: '要继续吗？',
     only: '这个键只在挑战中有效。按 B 开始挑战。',
     offer: '不看讲义，你也能做出来吗？按 B 搭建一项任务或整个实验。',

@@ -26,7 +26,8 @@ export interface MarkdownPage {
 export interface SpokenMarks {
   readonly heading: string
   readonly quote: string
-  readonly code: string
+  /** Announces a block with the controllers on which it runs, if the lesson names them. */
+  readonly code: (machines: readonly string[]) => string
   readonly drawing: string
   readonly end: string
 }
@@ -159,7 +160,11 @@ const code = (block: CodeBlock, page: MarkdownPage): StyledRow[] => {
     .flatMap((line) => codeRows(line, page))
     .map((row): StyledRow => row.map((piece) => ({ ...piece, code: block })))
   if (page.spoken !== undefined) {
-    return announced(block.kind === 'diagram' ? page.spoken.drawing : page.spoken.code, rows, page.spoken)
+    return announced(
+      block.kind === 'diagram' ? page.spoken.drawing : page.spoken.code(block.machines),
+      rows,
+      page.spoken
+    )
   }
   if (lines === undefined || (page.paint.color && !lines.always)) return rows
   const line = rule(page, lines.of === 'dots' ? dotOf(page) : lineOf(page))

@@ -25,8 +25,15 @@ export const chooseNotice = (data: LabData, step: ProgressStep | undefined, ui: 
   if (checks.problem !== undefined) return { text: formatError(checks.problem, messages), tone: 'warning' }
   if (lesson.kind === 'loading') return { text: messages.tui.loading, tone: 'quiet' }
   if (isOfQuestions(lab)) return questionsNotice(data, ui)
-  if (data.age !== undefined) return { text: words.outdated(data.age), tone: 'quiet' }
-  if (data.live.isOverloaded) return { text: messages.lab.overloadedInUi, tone: 'warning' }
+  const delay = findDelayNotice(data, ui)
+  if (delay !== undefined) {
+    // A pass is in the journal already, so slow checks must not hold its news back.
+    const { challenge, progress } = ui.study
+    const hasPassed = challenge
+      ? challenge.passedAt
+      : checks.result?.outcome === 'pass' && progress.get(lab.id)?.state === 'passed'
+    return hasPassed ? { text: messages.cli.sentences([passedNotice(data, ui).text, delay.text]), tone: 'good' } : delay
+  }
   if (checks.progress !== undefined && !checks.isKeeping) {
     const { done } = checks.progress
     const share = done === undefined ? '' : ` ${Math.round(done * 100)} %`
@@ -41,6 +48,11 @@ export const chooseNotice = (data: LabData, step: ProgressStep | undefined, ui: 
     ...(length > 0 && data.state.page !== 'end' ? [messages.remarks.inUi.notice(length)] : [])
   ]
   return { text: more.length === 0 ? text : messages.cli.sentences([text, ...more]).trim(), tone }
+}
+
+const findDelayNotice = ({ age, live }: LabData, { language: { messages } }: Texts): Notice | undefined => {
+  if (age !== undefined) return { text: messages.tui.lab.outdated(age), tone: 'quiet' }
+  return live.isOverloaded ? { text: messages.lab.overloadedInUi, tone: 'warning' } : undefined
 }
 
 const experimentNotice = ({ sentences, begun, isStopping }: RunningExperiment, { language }: Texts): Notice => {

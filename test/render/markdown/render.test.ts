@@ -1,6 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { loadMessages } from '../../../src/i18n/locale.ts'
 import { renderDocument, renderMarkdown } from '../../../src/render/markdown/render.ts'
 import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
@@ -216,9 +217,15 @@ describe('blocks of code', () => {
   })
 
   it('are said to be drawings, or code, where they are listened to', () => {
-    const spoken = { heading: '', quote: '', code: 'code:', drawing: 'drawing:', end: 'end' }
+    const spoken = { heading: '', quote: '', code: () => 'code:', drawing: 'drawing:', end: 'end' }
     const rows = renderMarkdown('```diagram\na b\n```\n```output\na --> b\n```', { columns: 40, paint: plain, spoken })
     expect(rows).toEqual(['drawing:', 'a b', 'end', '', 'code:', 'a --> b', 'end'])
+  })
+
+  it('are announced with their controller, where they are listened to', async () => {
+    const { spoken } = (await loadMessages('en')).tui
+    const [first] = renderMarkdown('```sh controller2\nuptime\n```', { columns: 40, paint: plain, spoken })
+    expect(first).toBe('Code on controller2:')
   })
 
   it('are found with what was written, wherever they stand and however they were cut', () => {

@@ -55,6 +55,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
       ? words[workspace.id === study.workspace.id ? 'open' : 'paused']
       : result && describeBriefly(result, messages)
     return {
+      isPaused: isUnfinished && workspace.id !== study.workspace.id,
       name: task ? words.task(fillPlaceholders(requireTask(lab, task).title[locale], study.values)) : words[kind],
       notes: [state, minutes && messages.cli.labs.minutes(minutes)].filter(Boolean).join(' · ')
     }
@@ -70,15 +71,16 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
       ? `${paint('accent', cursorSign)} ${paint('strong', text)}  ${notes}`
       : `  ${text}  ${paint('quiet', notes)}`
   })
+  const { isPaused } = describe(selected)
   const about = wrapText(
-    messages.cli.sentences([words.about[selected.task ? 'task' : selected.kind], words.isSaved]),
+    messages.cli.sentences([words.about[isPaused ? 'paused' : selected.task ? 'task' : selected.kind], words.isSaved]),
     columns
   )
   const room = { columns, rows: size.rows - 3 }
   const listRows = Math.max(1, room.rows - about.length - 1)
   const from = findFirstRow(list.length, listRows, index)
   return (
-    <Frame scope="lab" title={words.title(lab.id)} keys={words.keys(reviewed !== undefined)}>
+    <Frame scope="lab" title={words.title(lab.id)} keys={words.keys({ isPaused, hasReview: reviewed !== undefined })}>
       <Rows size={room} rows={[...list.slice(from, from + listRows), '', ...about]} />
     </Frame>
   )

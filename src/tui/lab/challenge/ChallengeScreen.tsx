@@ -82,7 +82,9 @@ export const ChallengeScreen = ({
     ...(shells.running.length > 0
       ? [messages.tui.snapshots.running(new Intl.ListFormat(language.locale).format(shells.running))]
       : []),
-    ...(wanted !== 'end' && wanted.givenUp ? [words.givingUp(wanted.givenUp)] : [])
+    ...(wanted !== 'end' && wanted.givenUp ? [words.givingUp(wanted.givenUp)] : []),
+    // `E` is one slip away from `e`, and the way back would cost a second switch.
+    ...(wanted === 'end' && !study.challenge?.passedAt ? [words.inUi.pausing] : [])
   ]
   const [warnings, setWarnings] = useState<readonly string[]>([])
   const ask = (wanted: Target): void => {
