@@ -254,11 +254,6 @@ export const commands: readonly CommandDefinition[] = [
         load: async () => (await import('./commands/drill/replay.ts')).run
       },
       {
-        syntax: 'measure [fault]',
-        help: 'drillMeasure',
-        load: async () => (await import('./commands/drill/measure.ts')).run
-      },
-      {
         syntax: 'verify [drill...]',
         help: 'drillVerify',
         options: [

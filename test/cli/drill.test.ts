@@ -36,17 +36,6 @@ describe('quorate drill verify --replay', () => {
   )
 })
 
-describe('quorate drill measure', () => {
-  it('lists the faults, and asks for a lab only when one is named', async () => {
-    const { faults } = JSON.parse((await drill('measure', '--json')).stdout)
-    expect((await drill('measure')).stdout).toContain(faults[0].title)
-    expect(await drill('measure', faults[0].id, '--yes')).toMatchObject({
-      code: 3,
-      stderr: expect.stringContaining(' up')
-    })
-  })
-})
-
 describe('quorate drill replay', () => {
   it('prints a recording into a pipe without moving the cursor', async () => {
     const { code, stdout } = await drill('replay', recording)

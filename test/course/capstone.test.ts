@@ -54,7 +54,7 @@ describe('the capstone and its short form', () => {
       experiments?.content[list].flatMap(({ id }) => (ofOtherLabs.includes(id) ? [] : id)).sort()
     const faults = [...capstone.checks, ...takeover.checks].filter(isExperiment).flatMap((check) => check.faults ?? [])
     const last = capstone.checks.filter(isExperiment).at(-1)
-    // These two faults are those of `drill measure`, and only the menu of faults offers them.
+    // Only the menu of faults offers these two faults.
     const ofMenu = ['broker-hangs', 'database-crashes']
     expect([...new Set([...faults.map(({ fault }) => fault), ...ofMenu])].sort()).toEqual(names('faults'))
     expect([...new Set(capstone.checks.flatMap(({ promises = [] }) => promises))].sort()).toEqual(names('promises'))

@@ -10,7 +10,8 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { commandsSchema } from '../../src/course/schema/course.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Grade } from '../../src/progress/score/grade.ts'
-import { listNodes, type Picture } from '../../src/render/picture/state.ts'
+import { countHolders, type Picture } from '../../src/render/picture/state.ts'
+import { listViolations } from '../render/picture/invariants.ts'
 import { folderWith } from '../support/folder.ts'
 import { json, on, quorate, upUntouched, withControllers } from '../support/program.ts'
 
@@ -144,12 +145,17 @@ describe('a drill', () => {
 describe("a learner's own fault", () => {
   it('is recorded with its outage, is taken away, and leaves only an undo point behind', async () => {
     const report = await json(['fault', 'cut-off', 'holder'])
-    const pictures = Array.from<{ picture: Picture }>(report['steps'] ?? []).map(({ picture }) => picture)
-    expect(pictures.some(({ sides }) => sides.some(({ votes, hasQuorum }) => votes === 2 && hasQuorum))).toBe(true)
-    expect(pictures.filter((picture) => listNodes(picture).filter(({ holdsVip }) => holdsVip).length > 1)).toEqual([])
+    const steps = Array.from<{ picture: Picture; text: string }>(report['steps'] ?? [])
+    const pictures = steps.map(({ picture }) => picture)
+    expect(pictures.some(({ sides }) => sides.length === 2)).toBe(true)
+    expect(pictures.filter((picture) => countHolders(picture) > 1)).toEqual([])
+    const truth = { votes: { needed: 2, expected: 3 }, mayBeCut: true }
+    expect(steps.flatMap(({ picture, text }) => listViolations(picture, text, truth))).toEqual([])
+    expect(report).toMatchObject({ rows: { lost: 0 }, messages: { lost: 0 } })
     expect(report['outageMs']).toBeGreaterThan(1000)
     expect(JSON.stringify(await json(['snapshot', 'list']))).toContain(report['snapshot'])
     await on('all', '! nft list tables | grep quorate && ! mariadb -e "select 1 from openstack.quorate_drill"')
+    await on('controller1', '! rabbitmqctl -q list_queues name | grep quorate')
   })
 })
 

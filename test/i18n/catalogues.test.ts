@@ -44,7 +44,7 @@ const chinese = /\p{Script=Han}/u
 const isLanguageKey = (path: string): boolean => path.startsWith('.tui.') && /\.language\./u.test(path)
 
 /** Texts that are the same in every language: signs, units, and words as the programs themselves print them. */
-const withoutWords = /^[^\p{L}]*$|^[`\s]*(?:\[y\/N\]|shell|DC|UNCLEAN|UP)[`\s]*$/u
+const withoutWords = /^[^\p{L}]*$|^[`\s]*(?:\[y\/N\]|shell|DC|UNCLEAN|non-Primary|UP)[`\s]*$/u
 
 /** Software has its own name, in every language. */
 const isSoftware = (path: string, text: string): boolean =>

@@ -78,9 +78,8 @@ const captureReplay = async (): Promise<void> => {
 
 /** Cuts the holder of the VIP off, and keeps each step of the failover as a frame. */
 const captureFailover = async (): Promise<void> => {
-  await quorate('goto', 'haproxy', '--needed')
-  await quorate('solve', 'haproxy')
-  const window = { columns: 80, rows: 24 }
+  await quorate('goto', 'keystone')
+  const window = { columns: 100, rows: 28 }
   for (const locale of locales) {
     const { faults: words, picture } = await loadMessages(locale)
     const terminal = openTerminal([programFile, 'haproxy', '--lang', locale], window, environment)
@@ -92,7 +91,7 @@ const captureFailover = async (): Promise<void> => {
     const holderEntry = words.victim({ node: '', holdsVip: true, isWriter: false })
     await shows(holderEntry)
     const readRows = (): readonly string[] => terminal.text().split('\n')
-    const entries = readRows().filter((row) => /^. controller\d/.test(row))
+    const entries = readRows().filter((row) => /^[ ›] controller\d/.test(row))
     terminal.press(...Array<string>(entries.findIndex((row) => row.includes(holderEntry))).fill('j'), '\r')
     await shows(words.prompts.faulty)
     // The title counts the steps, and a step has its last frame when the next step begins.

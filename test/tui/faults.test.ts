@@ -21,10 +21,10 @@ const openLab = async (options: Parameters<typeof Window.open>[0] = {}, snapshot
 describe('the live view', () => {
   it('draws the cluster, and has the events one key away', async () => {
     const window = await openLab({}, split)
-    await window.shows('TWO CONTROLLERS HOLD THE VIP', 'V events')
+    await window.shows('2 CONTROLLERS HOLD THE VIP', 'V events')
     window.press('V')
     await window.shows('No change since this was opened', 'V picture')
-    expect(window.screen.text).not.toContain('TWO CONTROLLERS')
+    expect(window.screen.text).not.toContain('2 CONTROLLERS')
   })
 
   it('has no picture in a challenge, and F names the reason', async () => {

@@ -63,20 +63,22 @@ li > blockquote { margin: .25rem 0 .75rem; font-size: .9em; } li > p { margin: .
 ul.mistakes { list-style: none; padding: 0; } .mistakes > li { margin: .75rem 0; padding-inline-start: 1.2em; break-inside: avoid; } .mistakes > li > b { margin-inline-start: -1.2em; font-weight: 600; }
 .overview li > a { font-style: italic; } .overview h2 { margin: 1rem 0 .25rem; } .overview :is(p, ul, ol) { margin-block: .25rem; }
 .scene { margin: 1.25rem 0; padding: .75rem; border: 1px solid var(--line); border-radius: .6rem; background: var(--panel); container-type: inline-size; line-height: 1.4; }
-.goal, .users { margin: .5rem 0; font-weight: 600; } .users { text-align: center; } .users small { display: block; font-size: .9rem; } .sentence { min-height: 4.2em; margin: .6rem 0; }
-.sides { display: flex; flex-direction: column; justify-content: center; align-items: center; gap: .15rem .4rem; }
-.side { display: flex; flex-wrap: wrap; justify-content: center; gap: .3rem; padding: .4rem; border: 2px solid; border-radius: .5rem; } .side.bad { border-style: dashed; } .side p { contain: inline-size; width: 100%; margin: 0; text-align: center; font-size: .85rem; font-weight: 600; }
-.cut { align-self: stretch; display: grid; place-content: center; color: var(--bad); font-weight: bold; }
-.node { display: flex; flex-direction: column; width: 4.4rem; min-height: 4.2rem; padding: .2rem; border: 1px solid var(--quiet); border-radius: .35rem; background: Canvas; color: CanvasText; text-align: center; font-size: .8rem; }
-.node:not(.running) { border-color: var(--bad); background: color-mix(in srgb, var(--bad) 12%, Canvas); } .node .bad { font-weight: 600; }
-.vip { border-radius: .25rem; background: var(--link); color: Canvas; } .vip.twice { background: var(--bad); }
-@container (min-width: 38rem) { .sides { flex-direction: row; } }
-.time { display: flex; justify-content: space-between; align-items: center; gap: .5rem; font-size: .9rem; } .time [data-by="1"]:enabled { background: var(--link); color: Canvas; }
+.scene { scroll-margin-top: 3.5rem; } .goal, .users { margin: .5rem 0; font-weight: 600; } .users, .way { text-align: center; } .sentence { min-height: 4.2em; margin: .6rem 0; } .scene .warning { color: color-mix(in srgb, darkorange 70%, CanvasText); }
+.users { margin-bottom: 0; } .way { margin: 0; } .way::before { content: ""; display: block; width: 2px; height: .6rem; margin: 0 auto; background: var(--quiet); }
+.nodes { display: flex; flex-wrap: wrap; justify-content: center; gap: .9rem .3rem; margin-top: 1rem; }
+.cut { flex-basis: 100%; margin: -.5rem 0 -.2rem; color: var(--bad); font-size: .85rem; text-align: center; }
+.scene .node { position: relative; display: flex; flex-direction: column; justify-content: center; flex: 0 1 4.6rem; min-height: 4.2rem; padding: .5rem 0 .2rem; border: 1px solid var(--quiet); border-radius: .35rem; background: Canvas; color: CanvasText; text-align: center; font-size: .75rem; white-space: nowrap; }
+.scene .node.bad { border: 1px dashed var(--bad); background: color-mix(in srgb, var(--bad) 12%, Canvas); } .node .bad { font-weight: 600; }
+.scene .vip { padding: 0 .4rem; border-radius: .6rem; background: var(--link); color: Canvas; } .scene .vip.bad { background: var(--bad); } .node .vip { position: absolute; top: -.6rem; align-self: center; }
+@container (min-width: 38rem) { .nodes { flex-wrap: nowrap; } .scene .node { flex-basis: 9rem; } .cut { flex: none; align-self: center; margin: 0; writing-mode: vertical-rl; } }
+.evidence { margin: .4rem 0; font-family: monospace; font-size: .75rem; white-space: pre-wrap; } .evidence .less { font-size: inherit; }
+.requests { display: flex; align-items: center; gap: 2px; margin: .4rem 0; } .requests span { margin-right: .4rem; } .requests i { flex: 0 1 2rem; min-width: 0; height: 1rem; overflow: hidden; font-style: normal; line-height: 1rem; text-align: center; } .requests i.good { background: currentColor; } .requests .now { outline: 2px solid CanvasText; }
+.time { display: flex; justify-content: space-between; align-items: center; gap: .5rem; font-size: .9rem; } .time [data-by="1"][aria-disabled=false] { background: var(--link); color: Canvas; } .time [aria-disabled=true] { opacity: .5; }
 .menu { display: grid; grid-template-columns: repeat(auto-fill, minmax(9.5rem, 1fr)); grid-auto-flow: dense; gap: .35rem; margin-top: .6rem; font-size: .9rem; }
 .scene button { min-height: 2.5rem; background: Canvas; line-height: 1.2; } .menu [aria-expanded]::after { content: "\\a0▾"; } .menu [aria-expanded=true] { border-color: var(--link); color: var(--link); }
 .menu > div { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: .35rem; padding: .35rem; border: 1px solid var(--link); border-radius: .4rem; } .menu > div > button { flex: auto; }
 @media print {
-  header > :not(b), footer, figcaption button, .variants > button, .controls { display: none; } header { position: static; height: auto; padding: 0; border: 0; } header b { flex: none; } main { max-width: none; padding: 0; }
+  header > :not(b), footer, figcaption button, .variants > button, .time, .menu { display: none; } header { position: static; height: auto; padding: 0; border: 0; } header b { flex: none; } main { max-width: none; padding: 0; }
   .fold::details-content { content-visibility: visible; } h1 { margin-top: .5rem; }
   .overview { font-size: 9pt; line-height: 1.3; } .overview h1 { font-size: 14pt; } .overview h2 { font-size: 10.5pt; margin-top: .5rem; padding-top: .25rem; }
   .overview .less { font-size: inherit; } .overview .mistakes > li { margin: .25rem 0; }

@@ -50,6 +50,9 @@ export const clientRecordingSchema = z.union([drillRecordingSchema, z.strictObje
 export type ClientRecording = z.infer<typeof clientRecordingSchema>
 export type Measurement = Exclude<ClientRecording, DrillRecording>
 
+/** A measurement names its fault together with the role of the victim, as in `cut-off.holder`. */
+export const getFaultId = ({ fault }: Measurement): string => fault.replace(/\..*/, '')
+
 /** Ties a recording to its line in the journal. Parsing puts the keys into one order. */
 export const hashRecording = ({ notes: _, ...recording }: DrillRecording): string =>
   hash('sha256', JSON.stringify(drillRecordingSchema.parse(recording)))

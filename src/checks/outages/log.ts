@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { nodeNames } from '../../base/topology.ts'
 import { operationNames } from '../../course/drills/schema.ts'
+import { stepShape } from './steps.ts'
 
 /** This module defines the entries of the log of a running drill. Times are in milliseconds since 1970. */
 
@@ -69,6 +70,7 @@ const entrySchema = z.discriminatedUnion('entry', [
   /** This entry is written at even intervals. */
   z.object({ entry: z.literal('load'), at, isOverloaded: z.boolean() }),
   z.object({ entry: z.literal('notice'), at, ...noticeShape }),
+  z.object({ entry: z.literal('step'), at, ...stepShape }),
   z.object({ entry: z.literal('command'), at, ...commandShape }),
   z.object({ entry: z.literal('answer'), at, answer: answerSchema }),
   z.object({ entry: z.literal('mark'), at, name: z.enum(markNames) })

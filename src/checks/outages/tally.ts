@@ -1,6 +1,7 @@
 import type { OperationName } from '../../course/drills/schema.ts'
 import { type DrillAnswer, type LogEntry, limitText } from './log.ts'
 import { encodeSecond, maxStall, type Sign } from './outage.ts'
+import { type FailureStep, maxSteps } from './steps.ts'
 import { maxEvents, maxRunSeconds, type Timeline, type Track } from './timeline.ts'
 
 interface Second {
@@ -40,6 +41,8 @@ export class Tally {
   readonly #events: Omit<Timeline, 'tracks'> = { pauses: [], notices: [], commands: [], marks: {} }
   readonly #loads = { overloaded: 0, normal: 0 }
   readonly acknowledged = { row: new Set<number>(), message: new Set<number>() }
+  /** The steps are no part of the timeline, because a running drill shows its timeline. */
+  readonly steps: FailureStep[] = []
   readonly received = new Set<number>()
   /** These two fields keep the first and the latest answer to each question. */
   firstAnswer: DrillAnswer = {}
@@ -77,6 +80,12 @@ export class Tally {
       case 'notice':
         if (notices.length < maxEvents) notices.push({ at, source: entry.source, kind: entry.kind, text: entry.text })
         return
+      case 'step':
+        if (this.steps.length < maxSteps) {
+          const { entry: _, ...step } = entry
+          this.steps.push({ ...step, at })
+        }
+        return
       case 'command':
         if (commands.length < maxEvents) commands.push({ at, node: entry.node, text: entry.text })
         return
@@ -95,6 +104,7 @@ export class Tally {
   #forgetBaseline(): void {
     this.#events.notices.length = 0
     this.#events.pauses.length = 0
+    this.steps.splice(0, this.steps.length - 1)
     for (const counts of this.#counts.values()) counts.errors.clear()
   }
 

@@ -62,15 +62,13 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
 
 /** Finds what is wrong in `common.yaml` although its shape is right. */
 export const lintCommon = (course: DrillCourse, common: DrillCommon, source: SourceFile): readonly Problem[] => {
-  const { problems, refer, unique, steps } = linterFor(course, source)
+  const { problems, refer, unique } = linterFor(course, source)
   const checks = (course.allLabs ?? course.labs).flatMap((lab) => ids(lab.checks).map((id) => `${lab.id}.${id}`))
   // A course that extends the built-in one may lack their labs.
   for (const [index, check] of isInherited(course, source.file) ? [] : common.safeguards.entries())
     refer('check', check, checks, ['safeguards', index])
   unique('system', common.systems, ['systems'])
   for (const [index, { causes }] of common.systems.entries()) unique('cause', causes, ['systems', index, 'causes'])
-  unique('fault', common.faults, ['faults'])
-  for (const [index, fault] of common.faults.entries()) steps(fault.steps, drawnNodes, ['faults', index, 'steps'])
   return problems
 }
 

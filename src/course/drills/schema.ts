@@ -133,10 +133,7 @@ export const commonSchema = z.strictObject({
     .array(z.strictObject({ id, title: text, causes: z.array(listedCause).min(2) }))
     .min(1)
     .describe('The answers to choose from'),
-  faults: z
-    .array(z.strictObject({ id, title: text, steps: steps.min(1) }))
-    .default([])
-    .describe('Faults for `quorate drill measure`, which the cluster should survive by itself')
+  faults: z.unknown().optional().describe('Has no effect. `quorate fault` offers the faults of experiments/faults.yaml')
 })
 
 export type DrillStep = z.infer<typeof step>

@@ -1,7 +1,6 @@
 // This file with the goals of scenes needs neither Node nor a terminal, because the site's script uses it, too.
 
-import { toPicture } from './describe.ts'
-import { listReactions, type Settings, type World } from './rules.ts'
+import { countQuorums, listReactions, type Settings, type World } from './rules.ts'
 
 const countHolders = (world: World): number => world.nodes.filter(({ holdsVip }) => holdsVip).length
 
@@ -9,14 +8,16 @@ const countHolders = (world: World): number => world.nodes.filter(({ holdsVip })
 export const goals = {
   failover: (world: World) => countHolders(world) === 1 && world.nodes[0]?.holdsVip === false,
   'two-holders': (world: World) => countHolders(world) > 1,
-  'two-quorums': (world: World) => toPicture(world).sides.filter(({ hasQuorum }) => hasQuorum).length > 1,
-  'fencing-fails': (world: World) => world.nodes.some(({ fence }) => fence === 'failed')
+  'two-quorums': (world: World) => countQuorums(world) > 1,
+  'fencing-fails': (world: World) => world.nodes.some(({ fence }) => fence?.hasFailed)
 } as const
 
 export interface Scene {
   readonly settings: Settings
   readonly until: keyof typeof goals
   readonly goal: string
+  /** A plain scene comes before the lesson has explained votes and fencing, so it shows and names neither. */
+  readonly isPlain: boolean
 }
 
 /** Only a state that lasts reaches a goal. */

@@ -37,6 +37,24 @@ const addFault = (play: Play, fault: Fault): Play => {
   return { moments: [first, ...earlier.slice(0, play.at), ...added], at: play.at + 1 }
 }
 
+const faultKinds: readonly string[] = ['cut', 'hang', 'switch-off', 'break-bmc', 'repair'] satisfies Fault['kind'][]
+
+const isFault = (step: Moment['step']): step is Fault => faultKinds.includes(step.kind)
+
+/** Plays the learner's faults again with other settings. A fault of a node that no longer exists is left out. */
+const changeSettings = (play: Play, settings: Settings): Play => {
+  const exists = (fault: Fault): boolean =>
+    fault.kind === 'repair' || fault.node + (fault.kind === 'cut' ? 1 : 0) <= settings.nodes
+  const toEnd = (some: Play): Play => moveInTime(some, some.moments.length)
+  const replayed = play.moments
+    .map(({ step }) => step)
+    .filter(isFault)
+    .filter(exists)
+    .reduce((before, fault) => addFault(toEnd(before), fault), beginPlay(settings))
+  // A learner who has seen the end sees the new end. Another learner goes on from the last fault.
+  return play.at === play.moments.length - 1 ? toEnd(replayed) : replayed
+}
+
 /** An entry of the menu either changes the play, or opens a list of further entries. */
 export type MenuEntry<Result = Play> = { readonly label: string } & (
   | { readonly play: () => Result }
@@ -46,9 +64,13 @@ export type MenuEntry<Result = Play> = { readonly label: string } & (
 const listRange = (first: number, last: number): readonly number[] =>
   Array.from({ length: last - first + 1 }, (_, index) => first + index)
 
-/** Builds the menu of the possible faults and the settings. A new setting begins with a healthy cluster. */
-export const buildMenu = (play: Play, { quorumModel: { menu: words } }: Messages): readonly MenuEntry[] => {
-  const { settings, nodes } = getPresentMoment(play).world
+/** Builds the menu of the possible faults and the settings. A plain scene has only what needs no explanation. */
+export const buildMenu = (
+  play: Play,
+  { quorumModel: { menu: words } }: Messages,
+  isPlain = false
+): readonly MenuEntry[] => {
+  const { settings, nodes, cuts } = getPresentMoment(play).world
   const offerFault = (kind: Exclude<Fault['kind'], 'repair'>, targets: typeof nodes): MenuEntry | [] =>
     targets.length === 0
       ? []
@@ -66,23 +88,33 @@ export const buildMenu = (play: Play, { quorumModel: { menu: words } }: Messages
     change: (value: T) => Partial<Settings>
   ): MenuEntry => ({
     label,
-    entries: values.map((value) => ({ label: name(value), play: () => beginPlay({ ...settings, ...change(value) }) }))
+    entries: values.map((value) => ({
+      label: name(value),
+      play: () => changeSettings(play, { ...settings, ...change(value) })
+    }))
   })
+  const switchOff = offerFault(
+    'switch-off',
+    nodes.filter(({ state }) => state !== 'off')
+  )
+  const repair = { label: words.repair, play: () => addFault(play, { kind: 'repair' }) }
+  if (isPlain) return [switchOff, repair].flat()
   return [
-    offerFault('cut', nodes.slice(0, -1)),
+    offerFault(
+      'cut',
+      nodes.slice(0, -1).filter(({ number }) => !cuts.includes(number))
+    ),
     offerFault(
       'hang',
       nodes.filter(({ state }) => state === 'running')
     ),
-    offerFault(
-      'switch-off',
-      nodes.filter(({ state }) => state !== 'off')
-    ),
+    switchOff,
     offerFault(
       'break-bmc',
       nodes.filter(({ hasDeadBmc }) => !hasDeadBmc)
     ),
-    { label: words.repair, play: () => addFault(play, { kind: 'repair' }) },
+    repair,
+    { label: words.beginAnew, play: () => beginPlay(settings) },
     offerSetting(words.nodes(settings.nodes), listRange(nodeLimits.min, nodeLimits.max), String, (count) => ({
       nodes: count,
       quorum: countMajority(count)
@@ -94,6 +126,9 @@ export const buildMenu = (play: Play, { quorumModel: { menu: words } }: Messages
       (quorum) => ({ quorum })
     ),
     offerSetting(words.policy(settings.policy), policies, String, (policy) => ({ policy })),
-    { label: words.fencing(settings.fencing), play: () => beginPlay({ ...settings, fencing: !settings.fencing }) }
+    {
+      label: words.fencing(settings.fencing),
+      play: () => changeSettings(play, { ...settings, fencing: !settings.fencing })
+    }
   ].flat()
 }

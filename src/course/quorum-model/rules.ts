@@ -20,8 +20,8 @@ export interface ModelNode {
   readonly state: 'running' | 'hung' | 'off'
   readonly holdsVip: boolean
   readonly hasDeadBmc: boolean
-  /** With `asked`, another node has called this node's BMC. With `failed`, the BMC has not answered. */
-  readonly fence?: 'asked' | 'failed' | undefined
+  /** The nodes `by` have called this node's BMC. If the call `hasFailed`, the BMC has not answered. */
+  readonly fence?: { readonly by: readonly number[]; readonly hasFailed: boolean } | undefined
   /** This node counts these nodes as members, including itself. */
   readonly members: readonly number[]
   /** These members are lost, and no BMC has confirmed that they are off. Without fencing, the list is empty. */
@@ -31,8 +31,10 @@ export interface ModelNode {
 export interface World {
   readonly settings: Settings
   readonly nodes: readonly ModelNode[]
-  /** The network is cut between this node and the next node. */
-  readonly cutAfter?: number | undefined
+  /** The network is cut between each of these nodes and its next node. */
+  readonly cuts: readonly number[]
+  /** Since the last fault, two sides have asked for each other's fencing at the same time. */
+  readonly hadRace: boolean
 }
 
 /** A fault is an action of the learner. */
@@ -42,11 +44,8 @@ export type Fault =
 /** A reaction is a step that the cluster takes by itself. `side` has the members that act. */
 export type Reaction =
   | { readonly kind: 'count' }
-  | {
-      readonly kind: 'release' | 'stop-second' | 'take' | 'ask-bmc'
-      readonly node: number
-      readonly side: readonly number[]
-    }
+  | { readonly kind: 'release' | 'take'; readonly node: number; readonly side: readonly number[] }
+  | { readonly kind: 'stop-all' | 'ask-bmc'; readonly nodes: readonly number[]; readonly side: readonly number[] }
   | { readonly kind: 'fenced' | 'fence-failed'; readonly node: number }
 
 export const countMajority = (nodes: number): number => Math.floor(nodes / 2) + 1
@@ -55,7 +54,8 @@ export const countMajority = (nodes: number): number => Math.floor(nodes / 2) + 
 export const createWorld = (settings: Settings): World => {
   const members = Array.from({ length: settings.nodes }, (_, index) => index + 1)
   const healthy = { state: 'running', hasDeadBmc: false, members, unclean: [] } as const
-  return { settings, nodes: members.map((number) => ({ ...healthy, number, holdsVip: number === 1 })) }
+  const nodes = members.map((number) => ({ ...healthy, number, holdsVip: number === 1 }))
+  return { settings, nodes, cuts: [], hadRace: false }
 }
 
 const changeNodes = (world: World, change: (node: ModelNode) => Partial<ModelNode> | false): World => ({
@@ -68,33 +68,45 @@ const changeNode = (world: World, number: number, change: Partial<ModelNode>): W
 
 const switchedOff = { state: 'off', holdsVip: false, members: [], unclean: [] } as const
 
-/** Lists the nodes on each side of the cut, including the nodes that do not run. */
-export const listSides = ({ nodes, cutAfter }: World): readonly (readonly ModelNode[])[] =>
-  cutAfter === undefined ? [nodes] : [nodes.slice(0, cutAfter), nodes.slice(cutAfter)]
-
 const isRunning = ({ state }: ModelNode): boolean => state === 'running'
 
 /** Lists the groups of nodes that hear each other, the largest group first. */
-export const listPartitions = (world: World): readonly (readonly ModelNode[])[] =>
-  listSides(world)
-    .map((side) => side.filter(isRunning))
-    .filter((side) => side.length > 0)
-    .toSorted((one, other) => other.length - one.length)
+export const listPartitions = ({ nodes, cuts }: World): readonly (readonly ModelNode[])[] => {
+  const countCutsBefore = ({ number }: ModelNode): number => cuts.filter((cut) => cut < number).length
+  return [...Map.groupBy(nodes.filter(isRunning), countCutsBefore).values()].toSorted(
+    (one, other) => other.length - one.length
+  )
+}
 
-const listNumbers = (nodes: readonly ModelNode[]): readonly number[] => nodes.map(({ number }) => number)
+export const countQuorums = (world: World): number =>
+  listPartitions(world).filter(({ length }) => length >= world.settings.quorum).length
 
-export const applyFault = (world: World, fault: Fault): World => {
+export const listNumbers = (nodes: readonly ModelNode[]): readonly number[] => nodes.map(({ number }) => number)
+
+/** A call of a BMC ends when none of its callers runs any longer. */
+const dropOrphanedCalls = (world: World): World => {
+  const running = listNumbers(world.nodes.filter(isRunning))
+  return changeNodes(
+    world,
+    ({ fence }) => !fence?.by.some((caller) => running.includes(caller)) && { fence: undefined }
+  )
+}
+
+export const applyFault = (before: World, fault: Fault): World => {
+  const world = { ...before, hadRace: false }
   switch (fault.kind) {
     case 'cut':
-      return { ...world, cutAfter: fault.node }
+      return { ...world, cuts: [...world.cuts, fault.node] }
     case 'hang':
-      return changeNodes(world, (node) => node.number === fault.node && isRunning(node) && { state: 'hung' })
+      return dropOrphanedCalls(
+        changeNodes(world, (node) => node.number === fault.node && isRunning(node) && { state: 'hung' })
+      )
     case 'switch-off':
-      return changeNode(world, fault.node, switchedOff)
+      return dropOrphanedCalls(changeNode(world, fault.node, switchedOff))
     case 'break-bmc':
       return changeNode(world, fault.node, { hasDeadBmc: true })
     case 'repair':
-      return changeNodes({ ...world, cutAfter: undefined }, () => ({
+      return changeNodes({ ...world, cuts: [] }, () => ({
         state: 'running',
         hasDeadBmc: false,
         fence: undefined
@@ -104,33 +116,40 @@ export const applyFault = (world: World, fault: Fault): World => {
 
 const listReactionsOf = ({ settings, nodes }: World, partition: readonly ModelNode[]): readonly Reaction[] => {
   const side = listNumbers(partition)
-  const [holder, ...secondHolders] = partition.filter(({ holdsVip }) => holdsVip)
+  const holders = listNumbers(partition.filter(({ holdsVip }) => holdsVip))
   const mayAct = side.length >= settings.quorum || settings.policy === 'ignore'
-  const stops = secondHolders.map(({ number }): Reaction => ({ kind: 'stop-second', node: number, side }))
-  if (!mayAct) return holder && settings.policy === 'stop' ? [{ kind: 'release', node: holder.number, side }] : stops
+  // By default (`multiple-active=stop_start`), Pacemaker stops every copy, and then starts one.
+  const stops: readonly Reaction[] = holders.length > 1 ? [{ kind: 'stop-all', nodes: holders, side }] : []
+  if (!mayAct) return settings.policy === 'stop' ? holders.map((node) => ({ kind: 'release', node, side })) : stops
   const unclean = nodes.filter(({ number }) => partition.some((member) => member.unclean.includes(number)))
-  const asks = unclean.flatMap(({ number, fence }): Reaction | [] =>
-    fence ? [] : { kind: 'ask-bmc', node: number, side }
-  )
+  const unasked = listNumbers(unclean.filter(({ fence }) => fence === undefined))
+  const asks: readonly Reaction[] = unasked.length > 0 ? [{ kind: 'ask-bmc', nodes: unasked, side }] : []
   const takes =
-    holder || unclean.length > 0 ? [] : side.slice(-1).map((node): Reaction => ({ kind: 'take', node, side }))
+    holders.length + unclean.length > 0 ? [] : side.slice(-1).map((node): Reaction => ({ kind: 'take', node, side }))
   return [...asks, ...stops, ...takes]
 }
 
-/** The model takes the first possible kind of reaction in this order. Real controllers have shown the order. */
-const usualOrder: readonly Reaction['kind'][] = ['take', 'release', 'fenced', 'fence-failed', 'ask-bmc', 'stop-second']
+/**
+ * The model takes the first possible kind of reaction in this order. Real controllers have shown the order. Every side
+ * that may fence asks before the first BMC answers.
+ */
+const usualOrder: readonly Reaction['kind'][] = ['take', 'release', 'ask-bmc', 'fenced', 'stop-all']
 
 /** Lists the possible next reactions, the usual reaction first. The sides of a cut do not wait for each other. */
 export const listReactions = (world: World): readonly Reaction[] => {
   const partitions = listPartitions(world)
   const hasCounted = (partition: readonly ModelNode[]): boolean =>
     partition.every(({ members }) => members.join() === listNumbers(partition).join())
-  const answers = world.nodes.flatMap(({ number, fence, hasDeadBmc }): Reaction | [] =>
-    fence === 'asked' ? { kind: hasDeadBmc ? 'fence-failed' : 'fenced', node: number } : []
-  )
+  // Chance decides a race. The model lets the larger side be faster.
+  const answers = world.nodes
+    .toSorted((one, other) => (other.fence?.by.length ?? 0) - (one.fence?.by.length ?? 0))
+    .flatMap(({ number, fence, hasDeadBmc }): Reaction | [] =>
+      fence?.hasFailed === false ? { kind: hasDeadBmc ? 'fence-failed' : 'fenced', node: number } : []
+    )
   if (!partitions.every(hasCounted)) return [...answers, { kind: 'count' }]
+  const rank = ({ kind }: Reaction): number => usualOrder.indexOf(kind === 'fence-failed' ? 'fenced' : kind)
   return [...answers, ...partitions.flatMap((partition) => listReactionsOf(world, partition))].toSorted(
-    (one, other) => usualOrder.indexOf(one.kind) - usualOrder.indexOf(other.kind)
+    (one, other) => rank(one) - rank(other)
   )
 }
 
@@ -151,19 +170,30 @@ export const applyReaction = (world: World, reaction: Reaction): World => {
     case 'take':
       return changeNode(world, reaction.node, { holdsVip: true })
     case 'release':
-    case 'stop-second':
       return changeNode(world, reaction.node, { holdsVip: false })
-    case 'ask-bmc':
-      return changeNode(world, reaction.node, { fence: 'asked' })
+    case 'stop-all':
+      return changeNodes(world, ({ number }) => reaction.nodes.includes(number) && { holdsVip: false })
+    case 'ask-bmc': {
+      const { nodes, side: by } = reaction
+      const isRace = world.nodes.some(
+        ({ number, fence }) => by.includes(number) && fence?.by.some((caller) => nodes.includes(caller))
+      )
+      const asked = changeNodes(world, ({ number }) => nodes.includes(number) && { fence: { by, hasFailed: false } })
+      return { ...asked, hadRace: world.hadRace || isRace }
+    }
     case 'fence-failed':
-      return changeNode(world, reaction.node, { fence: 'failed' })
+      return changeNodes(
+        world,
+        ({ number, fence }) =>
+          number === reaction.node && fence !== undefined && { fence: { ...fence, hasFailed: true } }
+      )
     case 'fenced': {
       const without = (numbers: readonly number[]): readonly number[] => numbers.filter((one) => one !== reaction.node)
       const known = changeNodes(world, ({ members, unclean }) => ({
         members: without(members),
         unclean: without(unclean)
       }))
-      return changeNode(known, reaction.node, { ...switchedOff, fence: undefined })
+      return dropOrphanedCalls(changeNode(known, reaction.node, { ...switchedOff, fence: undefined }))
     }
   }
 }

@@ -14,11 +14,12 @@ const optionsSchema = z
     quorum: z.coerce.number().int().min(1).optional(),
     policy: z.enum(policies).default('stop'),
     fencing: z.enum(['on', 'off']).default('on'),
+    words: z.enum(['all', 'plain']).default('all'),
     until: z.enum(Object.keys(goals) as Scene['until'][])
   })
   .refine(({ nodes, quorum = 1 }) => quorum <= nodes)
 
-export const sceneForm = `<!-- scene [nodes=${nodeLimits.min}..${nodeLimits.max}] [quorum=N] [policy=${policies.join('|')}] [fencing=on|off] until=${Object.keys(goals).join('|')}: GOAL -->`
+export const sceneForm = `<!-- scene [nodes=${nodeLimits.min}..${nodeLimits.max}] [quorum=N] [policy=${policies.join('|')}] [fencing=on|off] [words=plain] until=${Object.keys(goals).join('|')}: GOAL -->`
 
 /** This pattern matches each line that is meant as a scene, even if the line is malformed. */
 export const sceneLine = /^<!-- scene\b.*$/gm
@@ -28,9 +29,12 @@ export const findScene = (markdown: string): Scene | undefined => {
   const [, options = '', goal] = /^<!-- scene ([^:\n]+): (.+) -->\s*$/m.exec(markdown) ?? []
   const { data } = optionsSchema.safeParse(Object.fromEntries(options.split(/ +/).map((option) => option.split('='))))
   if (data === undefined || goal === undefined) return undefined
-  const { nodes, quorum = countMajority(nodes), policy, fencing, until } = data
-  return { settings: { nodes, quorum, policy, fencing: fencing === 'on' }, until, goal }
+  const { nodes, quorum = countMajority(nodes), policy, fencing, words, until } = data
+  return { settings: { nodes, quorum, policy, fencing: fencing === 'on' }, until, goal, isPlain: words === 'plain' }
 }
+
+/** The picture in a lesson fits the pane beside a shell. Each node needs eleven columns. */
+const stillWidth = 42
 
 /** Replaces each scene with its first picture and its goal. @param howToPlay differs between the UI and print */
 export const showScenes = (markdown: string, messages: Messages, howToPlay: string, isSpoken = false): string =>
@@ -38,7 +42,8 @@ export const showScenes = (markdown: string, messages: Messages, howToPlay: stri
     const scene = findScene(line)
     if (scene === undefined) return ''
     const rows = drawPicture(
-      toPicture(createWorld(scene.settings)),
+      toPicture(createWorld(scene.settings), scene.isPlain),
+      { columns: Math.max(stillWidth, 11 * scene.settings.nodes) },
       messages,
       createPaint(false, false, { spoken: isSpoken })
     )

@@ -61,7 +61,6 @@ export const cli = {
     drillAbort: 'give up, roll the controllers back, and show the review',
     drillReview: 'show the review of the latest drill, of a named one, or of a recording',
     drillReplay: 'show a recorded drill as it happened, without controllers',
-    drillMeasure: 'measure outage and lost writes of one fault; without a name, list the faults',
     drillVerify: 'prove drills with their scripted repairs: DRILL, DRILL/CAUSE or DRILL/CAUSE/REPAIR (authors)',
     drillRecorder: 'run the client of a drill (Quorate starts this itself)',
     challenge: 'do a lab or one task without its lesson, or repair a mistake in it; without a lab, list your results',

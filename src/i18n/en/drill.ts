@@ -50,7 +50,6 @@ export const drill = {
   soFar: (ms: number) => `Outage so far: ${time(ms)}.`,
   failing: (operations: string) => `Failing or slow now: ${operations}.`,
   served: 'All requests are answered now.',
-  notBack: 'The service had not come back by the end.',
   rows: writes('rows'),
   messages: writes('messages'),
   paused: (ms: number) => `The lab host itself stood still for ${time(ms)}, which does not count.`,
@@ -167,15 +166,11 @@ When it is done: quorate drill finish. To give up: quorate drill abort`
     askNotes: 'Write three sentences: what happened, why, and what you would change.',
     notesCommand: 'Save them with: quorate drill review --notes "…"'
   },
-  measure: {
-    faults: 'Faults to measure: quorate drill measure FAULT',
-    question: 'The controllers are saved, the fault is made, and they are rolled back. Go on?',
-    now: 'now',
-    before: (when: string) => `before (${when})`,
-    outage: 'outage',
-    lost: { rows: 'rows lost', messages: 'messages lost' }
+  replay: {
+    command: (p: { node: string; text: string }) => `You ran on ${p.node}: ${p.text}`,
+    hint: (name: string) => `To watch the failure in the picture: quorate drill replay ${name}`,
+    end: (name: string) => `The cause, and the right repair: quorate drill review ${name}`
   },
-  replay: { end: (name: string) => `The cause, and the right repair: quorate drill review ${name}` },
   prove: {
     question: 'Each rehearsal breaks the cluster and rolls it back. Go on?',
     right: 'right',

@@ -6,11 +6,17 @@ export interface SideFacts {
   readonly side: string
   readonly isOne: boolean
   readonly votes: number
-  readonly hasQuorum: boolean
+  readonly expected?: number | undefined
+  readonly verdict: 'quorum' | 'no-quorum' | 'behind'
   readonly system: string
 }
 
-const describeVotes = (p: SideFacts): string => `${p.side} ${p.isOne ? 'has' : 'have'} ${p.votes} of 3 votes`
+const countVotes = (p: SideFacts): string =>
+  p.expected === undefined ? `${p.votes} ${p.votes === 1 ? 'member' : 'members'}` : `${p.votes} of ${p.expected} votes`
+
+const describeVotes = (p: SideFacts): string => `${p.side} ${p.isOne ? 'counts' : 'count'} ${countVotes(p)}`
+
+const outageNames = { users: 'Outage for the users', address: 'Outage of the VIP', messages: 'Outage of the messages' }
 
 /** These texts are for the picture of the real cluster, and for the faults that a learner causes. */
 export const faults = {
@@ -33,8 +39,14 @@ export const faults = {
     `${p.node}${p.holdsVip ? ', holds the VIP' : ''}${p.isWriter ? ', gets the writes' : ''}`,
   caused: (p: { title: string; victim: string | undefined }) => `Fault: ${p.title}${p.victim ? ` (${p.victim})` : ''}.`,
   repaired: 'Quorate takes all faults away.',
-  outage: (p: { ms: number; hasService: boolean }) =>
-    p.hasService ? `Outage for the users: ${drill.time(p.ms)}.` : `The VIP did not answer for ${drill.time(p.ms)}.`,
+  outage: (p: { ms: number; of: keyof typeof outageNames; before: number | undefined }) =>
+    `${outageNames[p.of]}: ${drill.time(p.ms)}${p.before === undefined ? '' : ` (before: ${drill.time(p.before)})`}`,
+  comparison: {
+    now: 'now',
+    before: (when: string) => `before (${when})`,
+    outage: (operation: string) => `outage: ${operation}`,
+    lost: { rows: 'rows lost', messages: 'messages lost' }
+  },
   recovered: 'The cluster works as before.',
   notRecovered: {
     inCli: 'The cluster does not work as before. To bring back the state from before the fault: quorate undo',
@@ -56,17 +68,17 @@ export const faults = {
   states: {
     whole: (system: string) => `All three controllers hear each other, and have the quorum of ${system}.`,
     votes: (p: SideFacts) =>
-      `${describeVotes(p)} in ${p.system}, ${p.hasQuorum ? 'which is quorum' : 'which is no quorum'}.`,
-    unnoticed: (p: SideFacts) =>
-      `${p.side} ${p.isOne ? 'has' : 'have'} not noticed the loss yet, and still ${p.isOne ? 'counts' : 'count'} ${p.votes} votes.`,
-    disagreement: 'The controllers do not agree yet on who is a member.',
+      `${describeVotes(p)} in ${p.system}, ${p.verdict === 'quorum' ? 'which is quorum' : 'which is no quorum'}.`,
+    unnoticed: (p: SideFacts) => `${p.side} ${p.isOne ? 'has' : 'have'} not noticed the change yet.`,
     waits: (p: SideFacts & { node: string }) =>
-      `${describeVotes(p)}. ${p.isOne ? 'It waits' : 'They wait'} until ${p.node} is switched off.`,
+      `${describeVotes(p)}. ${p.isOne ? 'It waits' : 'They wait'} until a BMC confirms that ${p.node} is off.`,
     noMembers: 'No controller is a member of the cluster.',
     fenced: (node: string) => `The BMC confirms that ${node} is off, so the others may take over.`,
     unfenceable: (node: string) =>
       `Fencing ${node} has failed. Nobody knows what ${node} does, so the others start nothing.`,
     machines: {
+      joining: (node: string) => `${node} has started, and looks for the other members.`,
+      witness: (node: string) => `${node} is the witness, and only gives a vote.`,
       outside: (node: string) => `${node} runs, but is no member of the cluster.`,
       silent: (node: string) => `${node} does not answer.`,
       hung: (node: string) => `${node} hangs.`,
@@ -84,6 +96,8 @@ export const faults = {
     trouble: (p: { node: string; services: string; isOne: boolean; isHung: boolean }) =>
       `On ${p.node}, ${p.services} ${p.isHung ? (p.isOne ? 'hangs' : 'hang') : `${p.isOne ? 'does' : 'do'} not run`}.`,
     databaseWaits: (node: string) => `The database on ${node} runs, but serves no client.`,
+    brokerPaused: (node: string) => `The broker on ${node} is in a minority, and has paused itself.`,
+    resource: (p: { name: string; node: string }) => `Pacemaker runs ${p.name} on ${p.node}.`,
     databasesReady: 'All three databases serve clients.',
     servicesRun: 'All services run.',
     writer: (p: { node: string; serves: boolean }) =>

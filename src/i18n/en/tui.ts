@@ -295,7 +295,7 @@ export const tui = {
     left: 'the present state is not based on it',
     heading: 'Heading: ',
     quote: 'Note:',
-    code: 'Code:',
+    code: (machines: readonly string[]) => (machines.length === 0 ? 'Code:' : `Code on ${machines.join(', ')}:`),
     drawing: 'A drawing made of characters:',
     end: 'End.'
   },
@@ -412,6 +412,7 @@ export const tui = {
     onCall: { brief: 'on call', long: 'take the next incident of a shift on call' },
     beginDrill: { brief: 'begin', long: 'begin the chosen drill' },
     review: { brief: 'review', long: 'the review of your latest run of it' },
+    replay: { brief: 'replay', long: 'in a review: step through the failure in the picture' },
     notes: { brief: 'write notes', long: 'in a review: write your three sentences' },
     diagnose: { brief: 'answer', long: 'say whether something is wrong, where and why' },
     finishDrill: { brief: 'finish', long: 'finish the drill, and have it judged' },

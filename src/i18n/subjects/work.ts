@@ -9,12 +9,3 @@ export interface NamedChallenge {
 }
 
 export type HelpKind = 'controller' | 'command' | 'causes' | 'lesson'
-
-export interface SpokenNode {
-  readonly number: number
-  readonly state: 'running' | 'outside' | 'silent' | 'hung' | 'off'
-  readonly database?: 'writes' | 'ready' | 'waits' | 'down' | undefined
-  readonly holdsVip: boolean
-  readonly isBeingFenced: boolean
-  readonly hasDeadBmc: boolean
-}

@@ -58,7 +58,6 @@ export const cli = {
     drillAbort: '放弃演习，回滚控制节点，并显示复盘',
     drillReview: '显示最近一次演习、指定演习或记录文件的复盘',
     drillReplay: '回放演习记录，不需要控制节点',
-    drillMeasure: '测量一种故障造成的中断和数据丢失；不带名称时列出各种故障',
     drillVerify: '用脚本中的修复方法验证演习：DRILL、DRILL/CAUSE 或 DRILL/CAUSE/REPAIR（供作者使用）',
     drillRecorder: '运行演习的客户端（由 Quorate 自行启动）',
     challenge: '不看讲义完成一个实验或一项任务，或修复其中的错误；不指定实验时列出你的成绩',

@@ -51,7 +51,6 @@ export const drill = {
   soFar: (ms: number) => `目前累计中断 ${time(ms)}。`,
   failing: (operations: string) => `当前失败或缓慢：${operations}。`,
   served: '当前所有请求都正常。',
-  notBack: '直到结束，服务仍未恢复。',
   rows: writes('记录'),
   messages: writes('消息'),
   paused: (ms: number) => `实验主机自身停顿了 ${time(ms)}，不计入中断。`,
@@ -167,15 +166,11 @@ export const drill = {
     askNotes: '请写三句话：发生了什么，为什么，今后怎样改进。',
     notesCommand: '保存总结：quorate drill review --notes "…"'
   },
-  measure: {
-    faults: '可以测量的故障：quorate drill measure FAULT',
-    question: '先保存控制节点的状态，再制造故障，最后回滚。继续吗？',
-    now: '本次',
-    before: (when: string) => `上次（${when}）`,
-    outage: '中断',
-    lost: { rows: '丢失的记录', messages: '丢失的消息' }
+  replay: {
+    command: (p: { node: string; text: string }) => `你在 ${p.node} 上运行了：${p.text}`,
+    hint: (name: string) => `通过集群图回看这次故障：quorate drill replay ${name}`,
+    end: (name: string) => `查看原因和正确的修复方法：quorate drill review ${name}`
   },
-  replay: { end: (name: string) => `查看原因和正确的修复方法：quorate drill review ${name}` },
   prove: {
     question: '每次排练都会破坏集群，然后回滚。继续吗？',
     right: '正确修复',

@@ -2,6 +2,11 @@ import type { SideFacts } from '../en/faults.ts'
 import { drill } from './drill.ts'
 import { quorumModel } from './quorum-model.ts'
 
+const countVotes = (p: SideFacts): string =>
+  p.expected === undefined ? `${p.votes} 个成员` : `${p.expected} 票中的 ${p.votes} 票`
+
+const outageNames = { users: '用户的请求', address: 'VIP ', messages: '消息' }
+
 export const faults = {
   title: '在你的真实控制节点上制造故障',
   steps: {
@@ -22,8 +27,14 @@ export const faults = {
   caused: (p: { title: string; victim: string | undefined }) =>
     `制造故障：${p.title}${p.victim ? `（${p.victim}）` : ''}。`,
   repaired: 'Quorate 撤除全部故障。',
-  outage: (p: { ms: number; hasService: boolean }) =>
-    p.hasService ? `用户感受到的中断：${drill.time(p.ms)}。` : `VIP 没有应答的时间：${drill.time(p.ms)}。`,
+  outage: (p: { ms: number; of: keyof typeof outageNames; before: number | undefined }) =>
+    `${outageNames[p.of]}中断了 ${drill.time(p.ms)}${p.before === undefined ? '' : `（上次：${drill.time(p.before)}）`}`,
+  comparison: {
+    now: '本次',
+    before: (when: string) => `上次（${when}）`,
+    outage: (operation: string) => `中断：${operation}`,
+    lost: { rows: '丢失的记录', messages: '丢失的消息' }
+  },
   recovered: '集群已恢复到故障之前的工作状态。',
   notRecovered: {
     inCli: '集群没有恢复。回到故障之前的状态：quorate undo',
@@ -43,14 +54,16 @@ export const faults = {
   states: {
     whole: (system: string) => `三个控制节点彼此都能通信，并达到了 ${system} 的法定票数。`,
     votes: (p: SideFacts) =>
-      `${p.side} 在 ${p.system} 中有 3 票中的 ${p.votes} 票，${p.hasQuorum ? '达到' : '未达到'}法定票数。`,
-    unnoticed: (p: SideFacts) => `${p.side} 还没有察觉成员失联，仍按 ${p.votes} 票计算。`,
-    disagreement: '各控制节点对成员名单还没有达成一致。',
-    waits: (p: SideFacts & { node: string }) => `${p.side} 有 3 票中的 ${p.votes} 票。这一侧要等到 ${p.node} 被关机。`,
+      `${p.side} 在 ${p.system} 中数到 ${countVotes(p)}，${p.verdict === 'quorum' ? '达到' : '未达到'}法定票数。`,
+    unnoticed: (p: SideFacts) => `${p.side} 还没有察觉变化。`,
+    waits: (p: SideFacts & { node: string }) =>
+      `${p.side} 数到 ${countVotes(p)}。这一侧要等 BMC 确认 ${p.node} 已关机。`,
     noMembers: '没有任何控制节点是集群成员。',
     fenced: (node: string) => `BMC 确认 ${node} 已关机，所以其他节点可以接管。`,
     unfenceable: (node: string) => `隔离 ${node} 失败了。谁也不知道 ${node} 在做什么，所以其他节点不启动任何服务。`,
     machines: {
+      joining: (node: string) => `${node} 已启动，正在寻找其他成员。`,
+      witness: (node: string) => `${node} 是见证节点，只提供一票。`,
       outside: (node: string) => `${node} 在运行，但不是集群成员。`,
       silent: (node: string) => `${node} 没有应答。`,
       hung: (node: string) => `${node} 卡死了。`,
@@ -68,6 +81,8 @@ export const faults = {
     trouble: (p: { node: string; services: string; isOne: boolean; isHung: boolean }) =>
       `${p.node} 上的 ${p.services} ${p.isHung ? '卡死了' : '没有运行'}。`,
     databaseWaits: (node: string) => `${node} 上的数据库在运行，但不为客户端提供服务。`,
+    brokerPaused: (node: string) => `${node} 上的 broker 处于少数派，已自行暂停。`,
+    resource: (p: { name: string; node: string }) => `Pacemaker 在 ${p.node} 上运行 ${p.name}。`,
     databasesReady: '三个数据库都在为客户端提供服务。',
     servicesRun: '所有服务都在运行。',
     writer: (p: { node: string; serves: boolean }) =>

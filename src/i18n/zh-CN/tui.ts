@@ -264,7 +264,8 @@ export const tui = {
     left: '不属于当前的时间线',
     heading: '标题：',
     quote: '说明：',
-    code: '代码：',
+    code: (machines: readonly string[]) =>
+      machines.length === 0 ? '代码：' : `在 ${machines.join('、')} 上运行的代码：`,
     drawing: '字符画：',
     end: '结束。'
   },
@@ -369,6 +370,7 @@ export const tui = {
     onCall: { brief: '值班', long: '处理值班班次中的下一起事件' },
     beginDrill: { brief: '开始', long: '开始所选的演习' },
     review: { brief: '复盘', long: '查看该演习最近一次的复盘' },
+    replay: { brief: '回放', long: '在复盘中通过集群图逐步回看故障' },
     notes: { brief: '写总结', long: '在复盘中写下你的三句话总结' },
     diagnose: { brief: '回答', long: '回答是否出了问题、在哪里、为什么' },
     finishDrill: { brief: '结束', long: '结束演习并评分' },

@@ -1,5 +1,6 @@
 import type { NodeName } from '../../base/topology.ts'
 import type { Locale } from '../../i18n/locales.ts'
+import type { ServiceState } from '../../i18n/subjects/picture.ts'
 import type { ProbeContext } from '../context.ts'
 import type { SectionOutput } from '../probe.ts'
 import type { Shell } from '../shell.ts'
@@ -113,19 +114,33 @@ interface ClusterPart<Q extends Queries, View, P> {
   changes(before: View, after: View): readonly ClusterChange<P>[]
 }
 
+/** A member counts these votes. */
+export interface Count {
+  readonly votes: number
+  readonly expected?: number
+  /** The value is undefined while the daemon contradicts itself, as Corosync does during a change of its members. */
+  readonly hasQuorum: boolean | undefined
+  /** The member hears this many members, with itself. A quorum device has a vote, but is no member. */
+  readonly members: number
+  /** Of two counts that have a member in common, the count with the higher ring is the newer count. */
+  readonly ring?: number
+}
+
 /** A daemon adds these facts to the picture of the cluster. The lists have names of controllers. */
 export interface PictureFacts {
-  /** This member counts these votes. */
-  readonly vote?: { readonly votes: number; readonly hasQuorum: boolean }
+  readonly count?: Count
   /** This flag is true if the learner has made a cluster of this daemon. Debian's packages start a single node. */
   readonly isSetUp?: boolean
-  readonly servesClients?: boolean
-  /** New connections go to these databases. */
-  readonly writers?: readonly string[]
+  /** A daemon that gives no state counts as running. */
+  readonly state?: ServiceState
+  /** New connections go to these databases. `line` has the proxy, the server and the status, as HAProxy lists them. */
+  readonly writers?: readonly { readonly node: string; readonly line: string }[]
   /** This member waits for the fencing of these lost members. */
   readonly awaitedFencing?: readonly string[]
+  readonly offline?: readonly string[]
   /** This object has the result of the last attempt to fence each member. */
   readonly lastFencing?: Readonly<Record<string, string>>
+  readonly resources?: readonly { readonly name: string; readonly nodes: readonly string[] }[]
 }
 
 /** This type defines the part of a system in the live view. */
@@ -150,7 +165,7 @@ interface Definition<W extends Words, Q extends Queries, View, P = PhraseOf<W>> 
   cell?(found: Found<Q>, node: NodeName): Cell<string | P> | 'refuses' | 'unclear'
   changes?(before: Found<Q>, after: Found<Q>): readonly P[]
   readonly cluster?: ClusterPart<Q, View, P>
-  picture?(found: Found<Q>): PictureFacts | undefined
+  picture?(found: Found<Q>, node: NodeName): PictureFacts | undefined
 }
 
 export interface LiveSystem extends Omit<Definition<Words, Queries, object, Phrase>, 'words'> {

@@ -27,6 +27,8 @@ export interface Machine {
   readonly signs: readonly string[]
   readonly links: Readonly<Record<keyof NodeAddresses, LinkWord>>
   readonly holdsVip: boolean
+  /** The machine runs a daemon that only gives a vote. */
+  readonly isWitness: boolean
   readonly known: KnownMachine
 }
 
@@ -37,14 +39,18 @@ export interface KnownMachine {
   readonly addresses: NonNullable<ReturnType<typeof readAddresses>>
   /** This text has the addresses in the kernel's routing table, which are cheaper to read. */
   readonly routed: string
+  /** `ip address` prints this line for the VIP. */
+  readonly vipLine: string | undefined
 }
 
 const systems = systemIds.map(getLiveSystem)
 
+const witnessProcesses: readonly string[] = ['corosync-qnetd', 'garbd']
+
 /** These lists are the first arguments of `machine.sh`. */
 const wanted = [
   systems.flatMap(({ units }) => units),
-  systems.flatMap(({ processes }) => processes),
+  [...systems.flatMap(({ processes }) => processes), ...witnessProcesses],
   systems.flatMap(({ processes, argument }) => (argument ? processes.map((name) => `${name}:${argument}`) : []))
 ].map((names) => names.join(' '))
 
@@ -95,13 +101,17 @@ export const readMachine = (
     return nics.get(nic.replace(/@.*/, '')) === true ? 'up' : 'cut'
   }
   const { management, cluster } = topology.nodes[node]
+  const vipLine =
+    new RegExp(`inet ${RegExp.escape(topology.vip)}/[\\w./ -]{1,100}`).exec(section.output)?.[0] ??
+    (routed === before?.known.routed ? before.known.vipLine : undefined)
   return {
     bootedAt,
     services: mapSystems(presenceOf),
     signs: after('sign'),
     links: { management: linkOf(management), cluster: linkOf(cluster) },
     holdsVip: addresses.some(({ address }) => address === topology.vip),
-    known: { processes, addresses, routed }
+    isWitness: processes.some(({ name }) => witnessProcesses.includes(name)),
+    known: { processes, addresses, routed, vipLine }
   }
 }
 

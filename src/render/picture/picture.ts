@@ -1,96 +1,131 @@
-// The picture of a cluster is a pure function of a small state.
+// The picture of a cluster is a pure function of a small state: the users, the VIP, the controllers, and their network.
 
+import { stripControl } from '../../base/text/control.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fitText, measureWidth } from '../terminal/cells.ts'
-import type { Paint, Tone } from '../terminal/paint.ts'
-import { listNodes, type Picture, type PictureNode, type PictureSide } from './state.ts'
+import { measureWidth } from '../terminal/cells.ts'
+import { type Paint, type Tone, toAscii } from '../terminal/paint.ts'
+import { wrapText } from '../terminal/wrap.ts'
+import { type Canvas, centrePiece, drawBox, findMiddle } from './box.ts'
+import { describeHead, describePicture } from './spoken.ts'
+import { countHolders, findSide, type Picture, type PictureNode } from './state.ts'
+import { userTones } from './tones.ts'
 
-/** The box of a controller has this inner width. Seven boxes and a cut fit into 80 columns. */
-const innerWidth = 8
-
-const centre = (text: string, width: number): string => {
-  const shown = fitText(text, width)
-  const margin = width - measureWidth(shown)
-  return ' '.repeat(Math.floor(margin / 2)) + shown + ' '.repeat(Math.ceil(margin / 2))
+export interface PictureRoom {
+  readonly columns: number
+  /** A `brief` picture leaves the services out. A `tall` picture has more room between the users and the VIP. */
+  readonly height?: 'brief' | 'usual' | 'tall'
 }
 
-const hasTwoHolders = (picture: Picture): boolean => listNodes(picture).filter(({ holdsVip }) => holdsVip).length > 1
+/** In a wider box, the eye loses the way from a label to its value. */
+const maxBoxWidth = 52
 
-const databaseTones = { writes: 'accent', ready: 'good', waits: 'warning', down: 'bad' } as const
-
-const drawNode = (node: PictureNode, picture: Picture, { picture: words }: Messages, paint: Paint): string[] => {
-  const isVipTwice = hasTwoHolders(picture)
-  const { database } = node
-  const hasDatabases = listNodes(picture).some((other) => other.database !== undefined)
-  const inBox = (text: string, tone: Tone): string => `|${paint(tone, centre(text, innerWidth))}|`
-  const edge = `+${'-'.repeat(innerWidth)}+`
-  const state = node.isBeingFenced ? words.beingFenced : words.states[node.state]
-  const vip = isVipTwice ? '!!VIP!!' : '[ VIP ]'
-  return [
-    edge,
-    inBox(`c${node.number}`, 'strong'),
-    inBox(state, node.state === 'running' && !node.isBeingFenced ? 'good' : 'bad'),
-    inBox(node.holdsVip ? vip : '', isVipTwice ? 'bad' : 'accent'),
-    ...(hasDatabases ? [inBox(database ? words.databases[database] : '', databaseTones[database ?? 'ready'])] : []),
-    node.hasDeadBmc ? `+${paint('bad', centre(words.deadBmc, innerWidth))}+` : edge
-  ]
+interface Layout extends Canvas {
+  readonly width: number
+  /** Gives the column of a box's middle. */
+  readonly findColumn: (node: PictureNode) => number
 }
 
-const drawSide = (side: PictureSide, picture: Picture, messages: Messages, paint: Paint): readonly string[] => {
-  const { picture: words } = messages
-  const boxes = side.nodes.map((node) => drawNode(node, picture, messages, paint))
-  const width = boxes.length * (innerWidth + 3) - 1
-  const isHeard = (index: number): boolean => side.nodes[index]?.state === 'running'
-  // The second row shows the network, as a line between the controllers that answer.
-  const join = (row: number): string =>
-    boxes
-      .map((box, index) => {
-        const isLinked =
-          side.nodes.some((_, at) => at < index && isHeard(at)) &&
-          side.nodes.some((_, at) => at >= index && isHeard(at))
-        return (index === 0 ? '' : row === 1 && isLinked ? '=' : ' ') + box[row]
-      })
-      .join('')
-  const isAlive = side.nodes.some((_, index) => isHeard(index))
-  const below = isAlive
-    ? [words.votes(side.votes, listNodes(picture).length), side.hasQuorum ? words.quorum : words.noQuorum]
-    : ['', '']
-  return [
-    ...(boxes[0] ?? []).map((_, row) => join(row)),
-    ...below.map((text) => paint(side.hasQuorum ? 'good' : 'bad', centre(text, width)))
-  ]
+/** A cell is empty if the character before it is two columns wide. */
+type Cell = readonly [Tone, string]
+
+const createRow = (width: number): Cell[] => Array<Cell>(width).fill(['quiet', ' '])
+
+const putLabel = (row: Cell[], middle: number, tone: Tone, text: string): void => {
+  const width = measureWidth(text)
+  const first = Math.max(0, Math.min(middle - findMiddle(width), row.length - width))
+  row.splice(first, width, [tone, text], ...Array<Cell>(width - 1).fill([tone, '']))
 }
 
-/** Returns the row above the boxes. A picture without users and with at most one holder of the VIP has no such row. */
-const describeUsers = (picture: Picture, { picture: words }: Messages): readonly string[] => {
-  const sentences = [hasTwoHolders(picture) ? words.twoHolders : [], picture.users ? words.users[picture.users] : []]
-  return sentences.flat().length === 0 ? [] : [sentences.flat().join(' ')]
+const paintRow = (row: readonly Cell[], paint: Paint): string => {
+  const runs: [Tone, string][] = []
+  for (const [tone, text] of row) {
+    const last = runs.at(-1)
+    if (last?.[0] === tone) last[1] += text
+    else runs.push([tone, text])
+  }
+  return runs.map(([tone, text]) => (text.trim() === '' ? text : paint(tone, text))).join('')
 }
 
-/** Describes the picture in sentences, for a screen reader. */
-const describePicture = (picture: Picture, messages: Messages): readonly string[] => {
-  const { picture: words } = messages
-  const total = listNodes(picture).length
-  return [
-    ...describeUsers(picture, messages),
-    ...(picture.sides.length > 1 ? [words.spoken.cut] : []),
-    ...picture.sides.flatMap((side, index) => [
-      ...(side.nodes.some(({ state }) => state === 'running')
-        ? [words.spoken.side({ ...side, total, number: picture.sides.length > 1 ? index + 1 : undefined })]
-        : []),
-      side.nodes.map(words.spoken.node).join(' ')
-    ])
-  ]
+/** Draws the way of a request, from the VIP to each of its holders. */
+const drawWay = ({ picture, words, paint, width, findColumn }: Layout): string => {
+  const row = createRow(width)
+  const middle = findMiddle(width)
+  const holders = picture.nodes.filter(({ holdsVip }) => holdsVip)
+  const isWell = holders.length === 1 && holders[0]?.state !== 'hung'
+  const tone = picture.vip === 'unknown' ? 'warning' : isWell ? 'accent' : 'bad'
+  const columns = holders.map(findColumn)
+  const [first, last] = [Math.min(middle, ...columns), Math.max(middle, ...columns)]
+  row.fill([tone, '━'], first, last + 1)
+  for (const column of columns) row[column] = [tone, column === first ? '┏' : column === last ? '┓' : '┳']
+  const label = picture.vip === 'held' || picture.vip === undefined ? 'VIP' : words.vip[picture.vip]
+  putLabel(row, middle, tone, `( ${label} )`)
+  return paintRow(row, paint)
 }
 
-/** Draws the rows of the picture. The rows need neither colours nor more than ASCII. */
-export const drawPicture = (picture: Picture, messages: Messages, paint: Paint): readonly string[] => {
-  if (paint.spoken) return describePicture(picture, messages)
-  const sides = picture.sides.map((side) => drawSide(side, picture, messages, paint))
-  // The last two rows have the votes, and the cut is drawn only between the boxes.
-  const rows = (sides[0] ?? []).map((_, row, { length }) =>
-    sides.map((side) => side[row]).join(row < length - 2 ? paint('bad', ' X ') : '   ')
+/** Tells whether a member stands between two members of another side. The line of that side passes below its box. */
+const isEnclosed = (picture: Picture, node: PictureNode): boolean =>
+  findSide(picture, node) >= 0 &&
+  picture.sides.some(
+    (side) => !side.includes(node.number) && Math.min(...side) < node.number && node.number < Math.max(...side)
   )
-  const isWell = picture.users === 'served' && !hasTwoHolders(picture)
-  return [...describeUsers(picture, messages).map((row) => paint(isWell ? 'good' : 'bad', row)), ...rows]
+
+const listWired = (picture: Picture): readonly PictureNode[] => {
+  const wired = picture.nodes.filter((node) => findSide(picture, node) >= 0 && !isEnclosed(picture, node))
+  return wired.length > 1 ? wired : []
+}
+
+const labelCut = ({ words, paint, boxWidth }: Layout): string => {
+  const sign = paint.unicode ? '✖' : 'X'
+  return boxWidth >= 20 ? ` ${sign} ${words.cut} ${sign} ` : ` ${sign} `
+}
+
+/** Draws the network between the members, with a mark wherever two sides meet. */
+const drawNetwork = (layout: Layout): string => {
+  const { picture, paint, width, findColumn } = layout
+  const row = createRow(width)
+  const wired = listWired(picture)
+  for (const [index, node] of wired.entries()) {
+    const [before, column] = [wired[index - 1], findColumn(node)]
+    row[column] = ['quiet', before === undefined ? '└' : index === wired.length - 1 ? '┘' : '┴']
+    if (before === undefined) continue
+    const isCut = findSide(picture, before) !== findSide(picture, node)
+    row.fill(isCut ? ['bad', '╌'] : ['quiet', '─'], findColumn(before) + 1, column)
+    if (isCut) putLabel(row, Math.round((findColumn(before) + column) / 2), 'bad', labelCut(layout))
+  }
+  return paintRow(row, paint)
+}
+
+/** Draws rows that have exactly the given width. A screen reader gets sentences. */
+export const drawPicture = (
+  picture: Picture,
+  { columns, height = 'usual' }: PictureRoom,
+  messages: Messages,
+  paint: Paint
+): readonly string[] => {
+  if (paint.spoken) return describePicture(picture, messages).flatMap((text) => wrapText(stripControl(text), columns))
+  const { nodes, users } = picture
+  const share = Math.floor(columns / nodes.length)
+  const gap = share >= 32 ? 2 : share >= 22 ? 1 : 0
+  const boxWidth = Math.min(maxBoxWidth, Math.floor((columns + gap) / nodes.length) - gap)
+  const width = nodes.length * (boxWidth + gap) - gap
+  const findColumn = (node: PictureNode): number => nodes.indexOf(node) * (boxWidth + gap) + findMiddle(boxWidth)
+  const layout = { picture, words: messages.picture, paint, boxWidth, isBrief: height === 'brief', width, findColumn }
+  const boxes = nodes.map((node) => {
+    if (isEnclosed(picture, node)) return drawBox(node, ['bad', labelCut(layout)], layout)
+    return drawBox(node, ['quiet', listWired(picture).includes(node) ? '┬' : ''], layout)
+  })
+  const headTone = countHolders(picture) > 1 ? 'bad' : userTones[users ?? 'unknown']
+  const head = describeHead(picture, messages)
+  const rows = [
+    ...(head === '' ? [] : wrapText(head, width).map((row) => centrePiece([headTone, row], width, paint))),
+    ...(users && height === 'tall' ? [centrePiece([headTone, users === 'served' ? '┃' : '╏'], width, paint)] : []),
+    ...(picture.vip ? [drawWay(layout)] : []),
+    ...(boxes[0] ?? []).map((_, row) => boxes.map((box) => box[row]).join(' '.repeat(gap))),
+    drawNetwork(layout)
+  ]
+  const [before, after] = [Math.floor((columns - width) / 2), Math.ceil((columns - width) / 2)]
+  return rows.map((row) => {
+    const placed = ' '.repeat(before) + row + ' '.repeat(after)
+    return paint.unicode ? placed : placed.replace(/[\u2500-\u257f]/g, toAscii)
+  })
 }

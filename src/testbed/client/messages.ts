@@ -5,6 +5,23 @@ import type { Log, Operation } from './operation.ts'
 
 const queue = 'quorate.drill'
 
+/** A broker gets this many milliseconds to delete the queue. */
+const deletionLimit = 10_000
+
+/** Removes the client's queue, for a caller that does not roll the controllers back. The first broker that can does it. */
+export const dropQueue = async (settings: ClientSettings['broker'], brokers: readonly string[]): Promise<void> => {
+  const open = createLinkOpener(settings, brokers, { name: 'quorate messages' }, (channel) =>
+    channel.deleteQueue(queue)
+  )
+  for (const _ of brokers) {
+    const { stop, ready } = open()
+    using _limit = setTimeout(() => stop.abort(), deletionLimit)
+    const isDeleted = await ready.then(Boolean, () => false)
+    stop.abort()
+    if (isDeleted) return
+  }
+}
+
 /** Publishes a message with a confirm, and consumes it. After a failure it takes the next broker. */
 export const createMessageOperation = (
   settings: ClientSettings['broker'],

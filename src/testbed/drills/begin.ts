@@ -25,7 +25,7 @@ import { runSteps, type Stage } from './steps.ts'
 import { makeRunId, startRecorder, type Watched, waitForTimeline, withSavedStage } from './watch.ts'
 
 /** Before the fault, the client has to be served for `length` ms, and gets `limit` ms for that. */
-export const baseline = { length: 5000, limit: 60_000 } as const
+const baseline = { length: 5000, limit: 60_000 } as const
 
 /** A fault has to cause `outage` ms of outage, and gets `limit` ms for that. */
 const symptom = { outage: 2000, limit: 90_000 } as const

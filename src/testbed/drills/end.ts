@@ -161,7 +161,7 @@ export const endDrill = (
       await leaveStage(watched)
       throw environmentError('drill-overloaded', { drill: nameDrillForLearner(current) })
     }
-    await writeRecording(home, recording)
+    await writeRecording(home, recording, (await read()).steps)
     await appendJournal(home, {
       event: 'drill-ended',
       drill: nameDrillForLearner(current),

@@ -11,12 +11,13 @@ import { waitForLock } from '../../progress/store/lock.ts'
 import { getTestbedIdentity } from '../../progress/store/manifest.ts'
 import { openStudy } from '../../progress/study/study.ts'
 import { createOperations, runClient } from '../client/client.ts'
+import { createServedWatch } from '../client/served.ts'
 import { findWantedTestbed } from '../host-services/host-services.ts'
 import { requireManifest } from '../machines/require-manifest.ts'
 import type { TestbedContext } from '../machines/session.ts'
 import { logCommands } from './commands.ts'
+import { logCluster } from './log-cluster.ts'
 import { appendLog } from './log-file.ts'
-import { logNotices } from './notices.ts'
 
 /** Once in this many milliseconds, the log is written, and the recorder looks whether it is still wanted. */
 const writeEvery = 500
@@ -39,7 +40,11 @@ export const runRecorder = async (context: TestbedContext, interrupted: AbortSig
   const stop = new AbortController()
   const signal = AbortSignal.any([interrupted, stop.signal])
   const unwritten: LogEntry[] = []
-  const log = (entry: LogEntry): void => void unwritten.push(entry)
+  const served = createServedWatch(manifest.slowness)
+  const log = (entry: LogEntry): void => {
+    served.note(entry)
+    unwritten.push(entry)
+  }
   const isWanted = async (): Promise<boolean> =>
     (await readCurrentDrill(home))?.run === current.run &&
     (await findWantedTestbed(home)) === manifest.id &&
@@ -57,7 +62,7 @@ export const runRecorder = async (context: TestbedContext, interrupted: AbortSig
     await Promise.race([
       write(),
       runClient(new Map(wanted.map((name) => [name, all[name]])), { log, slowness: manifest.slowness, signal }),
-      logNotices({ home, manifest, controllers }, log, signal),
+      logCluster({ home, manifest, controllers }, served, log, signal),
       ...nodeNames.map((node) => logCommands(controllers, node, study, log, signal))
     ])
   } finally {

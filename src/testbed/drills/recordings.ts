@@ -5,8 +5,10 @@ import {
   type ClientRecording,
   clientRecordingSchema,
   type DrillRecording,
+  getFaultId,
   maxNotesLength
 } from '../../checks/drills/recording.ts'
+import { type FailureStep, stepsSchema } from '../../checks/outages/steps.ts'
 import { listFolderNames } from '../../course/load/files.ts'
 import { onCall } from '../../progress/store/drill.ts'
 import { readJson, writeJson } from '../../progress/store/files.ts'
@@ -14,8 +16,21 @@ import type { Home } from '../../progress/store/home.ts'
 
 const recordingFile = (home: Home, run: string): string => join(home.recordings, `${run}.json`)
 
-export const writeRecording = (home: Home, recording: ClientRecording): Promise<void> =>
-  writeJson(recordingFile(home, recording.run), recording)
+const stepsFile = (home: Home, run: string): string => join(home.recordings, `${run}.steps`)
+
+/** The steps have a file of their own, because a recording goes into submissions, which need no pictures. */
+export const writeRecording = async (
+  home: Home,
+  recording: ClientRecording,
+  steps?: readonly FailureStep[]
+): Promise<void> => {
+  await writeJson(recordingFile(home, recording.run), recording)
+  if (steps !== undefined) await writeJson(stepsFile(home, recording.run), steps)
+}
+
+/** A recording from a submission or from an earlier release has no steps. */
+export const readSteps = async (home: Home, { run }: ClientRecording): Promise<readonly FailureStep[]> =>
+  (await readJson(stepsFile(home, run), stepsSchema)) ?? []
 
 /** Reads all recordings, oldest first. A damaged file is left out, so that it does not hide the other files. */
 export const readRecordings = async (home: Home): Promise<readonly ClientRecording[]> => {
@@ -43,7 +58,7 @@ export const saveNotes = async (home: Home, recording: DrillRecording, notes: st
 const maxFileBytes = 4 * 1024 ** 2
 
 const namesOf = (one: ClientRecording): readonly string[] =>
-  isOfDrill(one) ? [one.run, one.drill, ...(one.incident ? [onCall] : [])] : [one.run, one.fault]
+  isOfDrill(one) ? [one.run, one.drill, ...(one.incident ? [onCall] : [])] : [one.run, getFaultId(one)]
 
 /**
  * Finds a recording by its run, by its file, or as the latest recording of a drill, fault or shift. Without a name, the

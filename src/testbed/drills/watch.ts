@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { environmentError } from '../../base/errors.ts'
 import { pause } from '../../base/pause.ts'
 import { startInBackground } from '../../base/programs/background.ts'
-import type { ClientRecording, Writes } from '../../checks/drills/recording.ts'
+import type { ClientRecording } from '../../checks/drills/recording.ts'
 import type { Kept } from '../../checks/judge/experiment.ts'
 import type { Tally } from '../../checks/outages/tally.ts'
 import type { Timeline } from '../../checks/outages/timeline.ts'
@@ -15,13 +15,14 @@ import { removeFile } from '../../progress/store/files.ts'
 import { findHolder } from '../../progress/store/lock.ts'
 import { getSlowness } from '../../progress/store/testbed.ts'
 import { readStoredRows } from '../client/database.ts'
+import { countLost, deliveryLimit } from '../client/writes.ts'
 import type { TestbedContext } from '../machines/session.ts'
 import { restoreReturnPoint } from '../snapshots/rollback.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import { followLog, type ReadLog } from './log-file.ts'
 import type { Stage } from './steps.ts'
 
-// Drills and measurements share this code: a snapshot before, a recorder, and the wait for the client's results.
+// A drill and its rehearsal share this code: a snapshot before, a recorder, and the wait for the client's results.
 
 /** A watched stage has a recorder. */
 export interface Watched extends Stage {
@@ -114,14 +115,6 @@ export const waitForTimeline = async (
   }
 }
 
-const writesOf = (acknowledged: readonly number[], kept: ReadonlySet<number> | undefined): Writes => ({
-  acknowledged: acknowledged.length,
-  lost: acknowledged.length === 0 ? 0 : kept === undefined ? null : acknowledged.filter((key) => !kept.has(key)).length
-})
-
-/** Confirmed messages get this many milliseconds to be delivered. */
-const deliveryLimit = 5000
-
 /** Counts the acknowledged rows and messages that are gone. A service that is not back cannot be counted. */
 export const countWrites = async (
   watched: Watched,
@@ -139,8 +132,8 @@ export const countWrites = async (
     messages.every((key) => tally.received.has(key))
   )
   return {
-    rows: writesOf(rows, stored),
-    messages: writesOf(messages, isBack || areDelivered ? tally.received : undefined)
+    rows: countLost(rows, stored),
+    messages: countLost(messages, isBack || areDelivered ? tally.received : undefined)
   }
 }
 

@@ -4,10 +4,10 @@ import { environmentError } from '../../base/errors.ts'
 import type { Job } from '../../base/job.ts'
 import { stripControl } from '../../base/text/control.ts'
 import { type NodeName, nodeNames } from '../../base/topology.ts'
+import type { Measurement } from '../../checks/drills/recording.ts'
 import { findLastLine, type Kept, keepStepOutput, selectNodes } from '../../checks/judge/experiment.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
 import { fillPlaceholders, type Values } from '../../course/variables.ts'
-import { loadMessages } from '../../i18n/locale.ts'
 import { findSnapshot } from '../../progress/snapshots/snapshot-names.ts'
 import { noteActivity } from '../../progress/store/activity.ts'
 import { writeDeadBmcs } from '../../progress/store/drill.ts'
@@ -17,6 +17,8 @@ import { getSlowness } from '../../progress/store/testbed.ts'
 import { waitFor } from '../../progress/store/wait.ts'
 import { openStudy } from '../../progress/study/study.ts'
 import { scanWork } from '../checking/scan.ts'
+import { isOfDrill, readRecordings, writeRecording } from '../drills/recordings.ts'
+import { makeRunId } from '../drills/watch.ts'
 import { FailedStarts } from '../experiment/failed-starts.ts'
 import { reviveMachines } from '../experiment/machine-faults.ts'
 import { isWrong, runUntilPassed, type ScriptContext } from '../experiment/run-script.ts'
@@ -26,8 +28,10 @@ import { openTestbed, type TestbedContext, type TestbedHandle } from '../machine
 import { pruneUndoPoints } from '../rollback/prune.ts'
 import { saveUndoPoint } from '../snapshots/undo-points.ts'
 import { waitForServices } from '../snapshots/wait-for-services.ts'
-import { type FaultOrder, requireFreeHelp, requireVictim } from './menu.ts'
-import { FaultObserver, type FaultReport, type ObserverOptions } from './observer.ts'
+import { loadLanguages } from './chronicle.ts'
+import { type FaultOrder, nameMeasurement, requireFreeHelp, requireVictim } from './menu.ts'
+import { FaultObserver, type ObserverOptions } from './observer.ts'
+import type { FaultReport } from './report.ts'
 import { startUsers, type Users } from './users.ts'
 
 /** The live view has asked every daemon within this time, in milliseconds on the reference machine. */
@@ -37,7 +41,7 @@ interface RunParts {
   readonly testbed: TestbedHandle
   readonly values: Values
   readonly observer: FaultObserver
-  readonly users: Users | undefined
+  readonly users: Users
   readonly undoPoint: SavedSnapshot
 }
 
@@ -63,14 +67,12 @@ export const beginFaultRun = async (
     const saved = await saveUndoPoint(open, { before: command, holds, health }, job)
     const savingTime = Date.now() - savingBegan
     const undoPoint = findSnapshot(saved.manifest, saved.manifest.snapshots.at(-1)?.name ?? '')
-    const language = { locale: 'en', messages: await loadMessages('en') } as const
-    const observer = new FaultObserver({ live, before, language, slowness, onReport })
+    const observer = new FaultObserver({ live, before, languages: await loadLanguages(), slowness, onReport })
     job.report({ step: 'wait-for-cluster' })
     const { manifest } = await pruneUndoPoints(saved, courseFolder, { ...job, report: () => undefined })
     // After a long freeze, Galera drops members some seconds later. A fault then would end its primary component.
     if (!(await observer.waitUntilAsBefore(job.signal, savingTime))) throw environmentError('fault-unsettled', {})
-    const users = before.hasVip ? await startUsers(open, study, () => observer.hasRunningHolder()) : undefined
-    observer.users = users
+    const users = await startUsers(open, study, before.picture.vip && (() => observer.hasRunningHolder()))
     return new FaultRun({ testbed: { ...open, manifest }, values: study.values, observer, users, undoPoint })
   } catch (error) {
     await open[Symbol.asyncDispose]()
@@ -82,7 +84,9 @@ export const beginFaultRun = async (
 export class FaultRun {
   readonly #parts: RunParts
   #undoing: readonly UndoStep[] = []
-  #ending: Promise<FaultReport> | undefined
+  #ending: Promise<FaultReport | undefined> | undefined
+  /** These are the names under which the faults so far would be measured. */
+  readonly #caused: string[] = []
 
   constructor(parts: RunParts) {
     this.#parts = parts
@@ -97,8 +101,8 @@ export class FaultRun {
   }
 
   /** @throws environment errors `fault-no-role` and `fault-failed` */
-  async cause({ fault: { title, cause }, victim: victimName }: FaultOrder, job: Job): Promise<void> {
-    const { testbed, observer } = this.#parts
+  async cause({ fault: { id, title, cause }, victim: victimName }: FaultOrder, job: Job): Promise<void> {
+    const { testbed, observer, users } = this.#parts
     const victim = victimName && requireVictim(victimName, observer.readState())
     const states = await Promise.all(nodeNames.map((node) => testbed.controllers.stateOf(node)))
     const running = nodeNames.filter((_, index) => states[index] === 'running')
@@ -109,7 +113,12 @@ export class FaultRun {
     job.report({ step: 'cause-fault' })
     await this.#noteUndoing([])
     if (cause === 'break-bmc') observer.deadBmcs = [...observer.deadBmcs, ...victims]
-    observer.noteAction({ title, victim })
+    const name = nameMeasurement(id, victim, observer.readState())
+    const before = (await readRecordings(testbed.home)).findLast(
+      (one): one is Measurement => !isOfDrill(one) && one.fault === name
+    )
+    this.#caused.push(name)
+    observer.noteFault({ title, victim }, users, before)
     if (typeof cause !== 'string') await this.#runSteps(cause, victim, running, job)
     else if (cause === 'break-bmc') await writeDeadBmcs(testbed.home, observer.deadBmcs)
     else if (cause === 'hang') await testbed.controllers.freeze(victims)
@@ -120,27 +129,55 @@ export class FaultRun {
     }
   }
 
-  /** Takes all faults away, waits for the cluster, and releases the lock. After an interruption, nothing is awaited. */
-  end(job: Job): Promise<FaultReport> {
+  /**
+   * Takes all faults away, waits for the cluster, and releases the lock. After an interruption, nothing is awaited.
+   * @returns undefined if no fault was caused
+   */
+  end(job: Job): Promise<FaultReport | undefined> {
     this.#ending ??= this.#repairAndClose(job)
     return this.#ending
   }
 
-  async #repairAndClose(job: Job): Promise<FaultReport> {
+  async #repairAndClose(job: Job): Promise<FaultReport | undefined> {
     const { testbed, observer, users, undoPoint } = this.#parts
+    let stopping: ReturnType<Users['stop']> | undefined
     try {
       job.report({ step: 'end-faults' })
-      observer.noteAction('repair')
+      observer.noteRepair()
       await this.#takeFaultsAway(job.signal)
       const missing = await waitForServices(testbed, undoPoint.machines, job)
       const hasRecovered = missing.length === 0 && (await observer.waitUntilAsBefore(job.signal))
-      return { ...observer.readReport(), hasRecovered }
+      const report = observer.readReport()
+      observer.stop()
+      stopping = users.stop(job.signal)
+      const writes = await stopping
+      return report && { ...report, hasRecovered, measurement: await this.#measure(report, writes) }
     } finally {
       observer.stop()
-      await users?.stop()
+      await (stopping ?? users.stop(AbortSignal.abort()))
       await testbed[Symbol.asyncDispose]()
       await noteActivity(testbed.home)
     }
+  }
+
+  /** Keeps the run for `drill replay`. Only a run with one fault has a name that a later run is compared with. */
+  async #measure(
+    { timeline, steps }: FaultReport,
+    writes: Pick<Measurement, 'rows' | 'messages'>
+  ): Promise<Measurement> {
+    const { testbed, users } = this.#parts
+    const [first = '', ...later] = this.#caused
+    const measurement: Measurement = {
+      version: 1,
+      run: makeRunId(),
+      startedAt: new Date(users.startedAt).toISOString(),
+      slowness: testbed.manifest.slowness,
+      timeline,
+      ...writes,
+      fault: later.length === 0 ? first : `${first}.and-others`
+    }
+    await writeRecording(testbed.home, measurement, steps)
+    return measurement
   }
 
   async #takeFaultsAway(signal: AbortSignal): Promise<void> {

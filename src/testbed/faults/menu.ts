@@ -5,7 +5,9 @@ import { type NodeName, nodeNames } from '../../base/topology.ts'
 import type { Course } from '../../course/course.ts'
 import { requireDrillItem } from '../../course/drills/drills.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
-import type { Language } from '../../i18n/messages.ts'
+import { faults as en } from '../../i18n/en/faults.ts'
+import type { Locale } from '../../i18n/messages.ts'
+import { faults as zhCN } from '../../i18n/zh-CN/faults.ts'
 import type { Study } from '../../progress/study/build-study.ts'
 import { type ClusterState, listHolders } from '../live/cluster-state.ts'
 import type { LiveState } from '../live/live-state.ts'
@@ -15,17 +17,13 @@ const machineFaults = ['hang', 'switch-off', 'break-bmc', 'power-cut'] as const
 
 export interface MenuFault {
   readonly id: string
-  readonly title: string
+  readonly title: Readonly<Record<Locale, string>>
   readonly hasVictim: boolean
   readonly cause: (typeof machineFaults)[number] | readonly ExperimentStep[]
 }
 
 /** @param liveState hides the faults of services that are installed nowhere */
-export const listFaults = (
-  { menuFaults = [] }: Course,
-  language: Language,
-  liveState?: LiveState
-): readonly MenuFault[] => {
+export const listFaults = ({ menuFaults = [] }: Course, liveState?: LiveState): readonly MenuFault[] => {
   const ofCourse = menuFaults.flatMap(({ id, menu, inject: ofExperiments }) => {
     const inject = menu?.inject ?? ofExperiments
     const needs = menu?.needs
@@ -37,11 +35,11 @@ export const listFaults = (
           node.kind !== 'unseen' && node.sample !== undefined && node.sample.machine.services[needs].kind !== 'absent'
       )
     const hasVictim = inject.some(({ on }) => typeof on === 'object' && 'kept' in on)
-    return menu && isInstalled ? { id, title: menu.title[language.locale], hasVictim, cause: inject, needs } : []
+    return menu && isInstalled ? { id, title: menu.title, hasVictim, cause: inject, needs } : []
   })
   const ofMachines = machineFaults.map((id) => ({
     id,
-    title: language.messages.faults.machineFaults[id],
+    title: { en: en.machineFaults[id], 'zh-CN': zhCN.machineFaults[id] },
     hasVictim: id !== 'power-cut',
     cause: id
   }))
@@ -77,6 +75,10 @@ export const requireVictim = (name: VictimName, state: ClusterState): NodeName =
   if (victim === undefined) throw environmentError('fault-no-role', { isWriter: name === 'writer' })
   return victim
 }
+
+/** Names a fault with the role of its victim, because the outage depends on that role, and not on the controller. */
+export const nameMeasurement = (id: string, victim: NodeName | undefined, state: ClusterState): string =>
+  [id, ...(['holder', 'writer'] as const).filter((role) => victim && findVictim(role, state) === victim)].join('.')
 
 /** Faults are a help, so an exam and a challenge have none. @throws call error `fault-refused` */
 export const requireFreeHelp = (study: Study): void => {

@@ -1,23 +1,14 @@
 // This module follows the cluster and its users while a learner causes faults. All times are in milliseconds.
 
 import type { NodeName } from '../../base/topology.ts'
-import type { Language } from '../../i18n/messages.ts'
 import { waitFor } from '../../progress/store/wait.ts'
-import { listNodes } from '../../render/picture/state.ts'
 import { type ClusterState, readClusterState } from '../live/cluster-state.ts'
 import type { LiveCluster } from '../live/live.ts'
-import { addMoment, type LearnerAction, type Moment, worksAsBefore } from './moments.ts'
+import { Chronicle, type Languages, type LearnerAction } from './chronicle.ts'
+import { worksAsBefore } from './defects.ts'
+import { createNoticeLog } from './notices.ts'
+import type { FaultReport } from './report.ts'
 import type { Users } from './users.ts'
-
-export interface FaultReport {
-  readonly moments: readonly Moment[]
-  /** This state may be newer than the last moment, because a change with nothing to say makes no moment. */
-  readonly present: ClusterState
-  /** A cluster without a VIP has no users. */
-  readonly outage: { readonly ms: number; readonly hasService: boolean } | undefined
-  /** This value is known after the faults were taken away. */
-  readonly hasRecovered?: boolean
-}
 
 export type ObservedCluster = Pick<LiveCluster, 'subscribe' | 'getState' | 'expectChange'>
 
@@ -25,8 +16,7 @@ export interface ObserverOptions {
   readonly live: ObservedCluster
   /** The cluster had this state before the first fault. */
   readonly before: ClusterState
-  /** Any language tells whether there is something new to say. */
-  readonly language: Language
+  readonly languages: Languages
   readonly slowness: number
   readonly onReport: (report: FaultReport) => void
 }
@@ -40,15 +30,20 @@ const pollInterval = 200
 /** The engine says within this time why a machine has fallen silent. */
 const explanationTime = 1000
 
+interface Recording {
+  readonly note: (action?: LearnerAction) => void
+  readonly readReport: () => FaultReport
+  readonly stop: () => void
+}
+
 export class FaultObserver {
   readonly #options: ObserverOptions
-  users: Pick<Users, 'areServed' | 'measureOutage' | 'hasService'> | undefined
   deadBmcs: readonly NodeName[] = []
   /** The map has the time at which each machine was frozen. The live view needs seconds to be sure of that. */
   readonly frozenAt = new Map<NodeName, number>()
-  #moments: readonly Moment[] = []
-  #firstFaultAt = 0
-  #stop: (() => void) | undefined
+  #users: Pick<Users, 'areServed'> | undefined
+  #hasSuffered = false
+  #recording: Recording | undefined
 
   constructor(options: ObserverOptions) {
     this.#options = options
@@ -67,23 +62,23 @@ export class FaultObserver {
       )
       return isFenced ? [] : name
     })
-    const { votingSystem, hasVip } = before
-    const known = { votingSystem, hasVip, frozen, deadBmcs: this.deadBmcs, areUsersServed: this.users?.areServed() }
+    const [votingSystem, hasVip] = [before.votingSystem, before.picture.vip !== undefined]
+    const known = { votingSystem, hasVip, frozen, deadBmcs: this.deadBmcs, areUsersServed: this.#users?.areServed() }
     return readClusterState(liveState, known) ?? before
   }
 
-  readReport(): FaultReport {
-    const outage = this.users && { ms: this.users.measureOutage(), hasService: this.users.hasService }
-    return { moments: this.#moments, present: this.readState(), outage }
+  /** There is no report before the first fault. */
+  readReport(): FaultReport | undefined {
+    return this.#recording?.readReport()
   }
 
   hasRunningHolder(): boolean {
-    return listNodes(this.readState().picture).some(({ holdsVip, state }) => holdsVip && state !== 'hung')
+    return this.readState().picture.nodes.some(({ holdsVip, state }) => holdsVip && state !== 'hung')
   }
 
   /** Tells whether the cluster has suffered from a fault, and works again. */
   hasHealed(): boolean {
-    return this.#worksAsBefore() && this.#moments.some(({ state }) => !worksAsBefore(this.#options.before, state))
+    return this.#hasSuffered && this.#worksAsBefore()
   }
 
   /** @param leastTime the least time of calm @returns false if the cluster is not as before within the limit */
@@ -99,39 +94,56 @@ export class FaultObserver {
     return this.#worksAsBefore()
   }
 
-  /** Makes a moment of an action. The first fault begins the recording. */
-  noteAction(action: LearnerAction): void {
-    const { live } = this.#options
-    if (this.#stop === undefined) {
-      if (action === 'repair') return
-      this.#firstFaultAt = Date.now()
-      const unsubscribe = live.subscribe(() => this.#record())
-      const timer = setInterval(() => this.#record(), pollInterval)
-      this.#stop = () => {
-        unsubscribe()
-        clearInterval(timer)
-      }
-    }
-    live.expectChange()
-    this.#record(action)
+  /** Makes a step of a fault. The first fault begins the recording. */
+  noteFault(fault: Exclude<LearnerAction, 'repair'>, users: Users, before: FaultReport['before']): void {
+    this.#users = users
+    this.#recording ??= this.#record(users, before)
+    this.#options.live.expectChange()
+    this.#recording.note(fault)
+  }
+
+  noteRepair(): void {
+    this.#options.live.expectChange()
+    this.#recording?.note('repair')
   }
 
   stop(): void {
-    this.#stop?.()
+    this.#recording?.stop()
   }
 
   #worksAsBefore(): boolean {
-    return worksAsBefore(this.#options.before, this.readState()) && this.users?.areServed() !== false
+    return worksAsBefore(this.#options.before, this.readState()) && this.#users?.areServed() !== false
   }
 
-  #record(action?: LearnerAction): void {
-    const { live, language, onReport } = this.#options
-    const isUnexplained = Object.values(live.getState().nodes).some(
-      (node) => node.kind === 'silent' && node.machine === undefined && Date.now() - node.since < explanationTime
-    )
-    if (isUnexplained && action === undefined) return
-    const moment = { at: Date.now() - this.#firstFaultAt, state: this.readState(), ...(action && { action }) }
-    this.#moments = addMoment(this.#moments, moment, language)
-    onReport(this.readReport())
+  #record({ tally, startedAt }: Users, before: FaultReport['before']): Recording {
+    const { live, languages, onReport } = this.#options
+    const chronicle = new Chronicle(languages)
+    const logNotices = createNoticeLog((entry) => tally.add(entry), languages)
+    // The mark of the fault drops the earlier events.
+    logNotices(live.getState())
+    tally.add({ entry: 'mark', at: Date.now(), name: 'fault' })
+    const readReport = (state = this.readState()): FaultReport => {
+      const present = { ...chronicle.describePresent(Date.now(), state), at: Date.now() - startedAt }
+      return { steps: [...tally.steps], present, state, timeline: tally.timeline, before }
+    }
+    const note = (action?: LearnerAction): void => {
+      const isUnexplained = Object.values(live.getState().nodes).some(
+        (node) => node.kind === 'silent' && node.machine === undefined && Date.now() - node.since < explanationTime
+      )
+      if (isUnexplained && action === undefined) return
+      logNotices(live.getState())
+      const state = this.readState()
+      this.#hasSuffered ||= !worksAsBefore(this.#options.before, state)
+      const step = chronicle.note(Date.now(), state, action)
+      if (step !== undefined) tally.add({ entry: 'step', ...step })
+      onReport(readReport(state))
+    }
+    const unsubscribe = live.subscribe(() => note())
+    const timer = setInterval(() => note(), pollInterval)
+    const stop = (): void => {
+      unsubscribe()
+      clearInterval(timer)
+    }
+    return { note, readReport, stop }
   }
 }

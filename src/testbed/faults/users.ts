@@ -1,73 +1,81 @@
-// This module lets the client of the drills play the users at the VIP while a learner causes faults.
+// This module lets the client of the drills play the users while a learner causes faults.
 
-import { getCountedSpan, measureOutage } from '../../checks/outages/outage.ts'
+import { nodeNames } from '../../base/topology.ts'
+import type { ClientRecording } from '../../checks/drills/recording.ts'
 import { Tally } from '../../checks/outages/tally.ts'
 import { fillClientSettings } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import type { OperationName } from '../../course/drills/schema.ts'
 import { getSlowness, type Testbed } from '../../progress/store/testbed.ts'
+import { waitFor } from '../../progress/store/wait.ts'
 import type { Study } from '../../progress/study/build-study.ts'
 import { attemptOperation, createOperations, runClient } from '../client/client.ts'
-import { dropRows } from '../client/database.ts'
+import { dropRows, readStoredRows } from '../client/database.ts'
 import { createKnockOperation } from '../client/knock.ts'
+import { dropQueue } from '../client/messages.ts'
 import type { Log, Operation } from '../client/operation.ts'
+import { createServedWatch, isAtBroker, type ServedWatch } from '../client/served.ts'
+import { countLost, deliveryLimit } from '../client/writes.ts'
 
-export interface Users {
-  /** Tells whether every kind of request has had a good answer just now. */
-  readonly areServed: () => boolean
-  /** Returns the time without good answers so far, in milliseconds. */
-  readonly measureOutage: () => number
-  /** The value is true if a service answers at the VIP. Otherwise the users only test the address. */
-  readonly hasService: boolean
-  /** Ends the client, and removes its table. */
-  readonly stop: () => Promise<void>
+export interface Users extends Pick<ServedWatch, 'areServed'> {
+  readonly startedAt: number
+  readonly tally: Tally
+  /** Ends the client, counts the acknowledged writes that are gone, and removes the client's table and queue. */
+  readonly stop: (signal: AbortSignal) => Promise<Pick<ClientRecording, 'rows' | 'messages'>>
 }
 
-/** The other operations would leave queues behind, and no rollback follows here. */
-const usedOperations = ['row', 'api', 'login'] as const
-
-/** An answer that is overdue by this many milliseconds counts as missing, long before the client gives up. */
-const overdueAfter = 1200
-
-/** @param hasRunningHolder the kernel of a frozen container still answers a knock, although a hung server would not */
-export const startUsers = async (testbed: Testbed, study: Study, hasRunningHolder: () => boolean): Promise<Users> => {
+/**
+ * Starts the operations that the cluster answers now. Where no service answers at the VIP, the users test the address.
+ * @param hasRunningHolder is undefined without a VIP. The kernel of a frozen container still answers a knock, although
+ * a hung server would not
+ */
+export const startUsers = async (
+  testbed: Testbed,
+  study: Study,
+  hasRunningHolder: (() => boolean) | undefined
+): Promise<Users> => {
   const { topology } = testbed.controllers.identity
   const slowness = getSlowness(testbed)
   const { common } = await loadDrills(study.course)
   const settings = common && fillClientSettings(common, study.values)
-  const all = settings && createOperations(settings, topology, () => undefined)
-  const operations = new Map<OperationName, Operation>()
-  await Promise.all(
-    usedOperations.map(async (name) => {
-      if (all && (await attemptOperation(all[name], slowness)) === undefined) operations.set(name, all[name])
-    })
+  const served = createServedWatch(slowness)
+  let tally: Tally | undefined
+  const log: Log = (entry) => {
+    served.note(entry)
+    tally?.add(entry)
+  }
+  const all = settings && createOperations(settings, topology, log)
+  const tried = hasRunningHolder ? (['row', 'api', 'login', 'message'] as const) : (['message'] as const)
+  const errors = all ? await Promise.all(tried.map((name) => attemptOperation(all[name], slowness))) : []
+  const operations = new Map<OperationName, Operation>(
+    tried.flatMap((name, index) => (all && errors[index] === undefined ? [[name, all[name]]] : []))
   )
-  const hasService = operations.size > 0
-  if (!hasService) operations.set('connect', createKnockOperation(topology.vip, hasRunningHolder))
+  if (hasRunningHolder && operations.keys().every((name) => isAtBroker({ name })))
+    operations.set('connect', createKnockOperation(topology.vip, hasRunningHolder))
 
   const startedAt = Date.now()
-  const tally = new Tally(startedAt, [...operations.keys()])
-  const servedUntil = new Map(
-    [...operations].map(([name, { period }]) => [name, startedAt + period + overdueAfter * slowness])
-  )
-  const log: Log = (entry) => {
-    tally.add(entry)
-    if (entry.entry !== 'operation' || entry.result === 'paused') return
-    servedUntil.set(entry.name, entry.result === 'failed' ? 0 : Date.now() + entry.period + overdueAfter * slowness)
-  }
+  const started = new Tally(startedAt, [...operations.keys()])
+  tally = started
   const stopping = new AbortController()
   const running = runClient(operations, { log, slowness, signal: stopping.signal })
-  return {
-    hasService,
-    areServed: () => Math.min(...servedUntil.values()) > Date.now(),
-    measureOutage: () => {
-      const { timeline } = tally
-      return measureOutage(timeline.tracks, ...getCountedSpan(timeline))
-    },
-    stop: async () => {
-      stopping.abort()
-      await running
-      if (settings && operations.has('row')) await dropRows(settings.database, topology.vip)
+  const stop: Users['stop'] = async (signal) => {
+    const messages = [...started.acknowledged.message]
+    const areDelivered = async (): Promise<true | undefined> =>
+      signal.aborted || messages.every((key) => started.received.has(key)) || undefined
+    await waitFor(areDelivered, { limit: deliveryLimit * slowness, interval: 100, signal: stopping.signal })
+    // Messages count as lost only if a later message has arrived, and so the queue works again.
+    const isQueueBack = started.received.values().some((key) => key >= (messages.at(-1) ?? 0))
+    stopping.abort()
+    await running
+    const hasRows = settings !== undefined && operations.has('row')
+    const stored = hasRows ? await readStoredRows(settings.database, topology.vip) : undefined
+    if (hasRows) await dropRows(settings.database, topology.vip)
+    const brokers = nodeNames.map((node) => topology.nodes[node].management)
+    if (settings && operations.has('message')) await dropQueue(settings.broker, brokers)
+    return {
+      rows: countLost([...started.acknowledged.row], stored),
+      messages: countLost(messages, isQueueBack ? started.received : undefined)
     }
   }
+  return { startedAt, tally: started, areServed: served.areServed, stop }
 }

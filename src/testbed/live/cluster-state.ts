@@ -1,189 +1,154 @@
 // This module reduces the answers of the live view to the small state from which the picture of the cluster is drawn.
+// The answers are from different moments. Where they contradict each other, the newer answer counts, or nothing does.
 
 import { type NodeName, nodeNames } from '../../base/topology.ts'
+import type { ServiceState } from '../../i18n/subjects/picture.ts'
 import type { PictureFacts } from '../../probes/live/live-system.ts'
-import { keepParsedAnswers, type Sample } from '../../probes/live/sample.ts'
 import { getLiveSystem, type SystemId, systemIds } from '../../probes/live/systems.ts'
-import type { Picture, PictureNode, PictureSide } from '../../render/picture/state.ts'
-import type { LiveNode, LiveNodes, LiveState } from './live-state.ts'
-
-/** The picture can show the votes of these systems. The first system that is set up counts. */
-const votingSystems = ['corosync', 'galera'] as const
+import { type Picture, type PictureNode, type PictureService, pictureServices } from '../../render/picture/state.ts'
+import { type Controller, isSetUp, listControllers, readMachineState, readServiceState } from './controller-state.ts'
+import { type FencingState, readFencing } from './fencing-state.ts'
+import { type LiveNode, type LiveState, readFacts, type VotingSystem, votingSystems } from './live-state.ts'
+import { findMembership } from './sides.ts'
 
 /** This service hangs on a running controller, or is stopped there although it runs on another controller. */
 export interface Trouble {
   readonly node: NodeName
   readonly system: SystemId
   readonly isHung: boolean
+  /** This name of a process shows the trouble. Another service may have processes of the same name. */
+  readonly process: string | undefined
 }
 
-export interface ClusterState {
+export interface ClusterState extends Omit<FencingState, 'awaited'> {
   readonly picture: Picture
-  readonly votingSystem: (typeof votingSystems)[number]
-  /** The value is true if a controller should hold the VIP. */
-  readonly hasVip: boolean
+  readonly votingSystem: VotingSystem
   /** HAProxy sends writes to these controllers, even if their databases are down. */
   readonly writers: readonly NodeName[]
-  /** Pacemaker has switched these controllers off, and they have not booted since. */
-  readonly fenced: readonly NodeName[]
-  /** Pacemaker tries in vain to switch these controllers off. */
-  readonly unfenceable: readonly NodeName[]
   readonly troubles: readonly Trouble[]
+  /** The evidence is taken from these answers, which are in the order of the controllers. */
+  readonly answers: readonly (Pick<PictureFacts, 'awaitedFencing' | 'offline' | 'writers'> & {
+    readonly vipLine: string | undefined
+  })[]
 }
 
 /** These facts are not in the live view. The facts come from the code that causes faults or plays the users. */
-export interface KnownState extends Partial<Pick<ClusterState, 'votingSystem' | 'hasVip'>> {
+export interface KnownState {
+  readonly votingSystem?: VotingSystem
+  /** The value is true if a controller should hold the VIP. */
+  readonly hasVip?: boolean
   readonly frozen?: readonly NodeName[]
   readonly deadBmcs?: readonly NodeName[]
   readonly areUsersServed?: boolean | undefined
 }
 
-export const getNodeName = ({ number }: PictureNode): NodeName => `controller${number}` as NodeName
+export const getNodeName = ({ number }: Pick<PictureNode, 'number'>): NodeName => `controller${number}` as NodeName
 
 export const listHolders = ({ picture }: ClusterState): readonly NodeName[] =>
-  picture.sides.flatMap(({ nodes }) => nodes.filter(({ holdsVip }) => holdsVip).map(getNodeName)).toSorted()
+  picture.nodes.filter(({ holdsVip }) => holdsVip).map(getNodeName)
 
-const readFacts = (system: SystemId, sample: Sample | undefined): PictureFacts =>
-  (sample && getLiveSystem(system).picture?.(keepParsedAnswers(sample.answers[system]))) ?? {}
+const findProcessName = (system: SystemId, { sample }: Controller): string | undefined =>
+  sample?.machine.known.processes.find(({ name }) => getLiveSystem(system).processes.includes(name))?.name
 
-const findLastSample = (node: LiveNode): Sample | undefined =>
-  node.kind === 'unseen' ? undefined : (node.kind === 'answering' && node.steadySample) || node.sample
-
-/** A controller that is frozen for a snapshot goes on as before, so its last answer still counts. */
-const findPresentSample = (node: LiveNode): Sample | undefined =>
-  node.kind === 'silent' && !node.isSaving ? undefined : findLastSample(node)
-
-const chooseVotingSystem = (samples: readonly (Sample | undefined)[]): KnownState['votingSystem'] => {
-  const isSetUp = (system: SystemId): boolean => samples.some((sample) => readFacts(system, sample).isSetUp)
-  // After `corosync-quorumtool -e 1`, only Pacemaker still knows the other members.
-  return votingSystems.find((system) => isSetUp(system) || (system === 'corosync' && isSetUp('pacemaker')))
-}
-
-const readDatabase = (sample: Sample | undefined, isWriter: boolean): PictureNode['database'] => {
-  if (sample === undefined || sample.machine.services.galera.kind === 'absent') return undefined
-  const { servesClients } = readFacts('galera', sample)
-  if (servesClients) return isWriter ? 'writes' : 'ready'
-  return sample.machine.services.galera.kind === 'running' ? 'waits' : 'down'
-}
-
-type Vote = NonNullable<PictureFacts['vote']>
-
-/**
- * Finds which of three controllers hear each other, from their counts. A member is alone if it counts one vote, if both
- * other members count two votes, or if it is being fenced. Controllers without a vote join the side of the others.
- */
-const groupSides = (nodes: readonly PictureNode[], votes: readonly (Vote | undefined)[]): readonly PictureSide[] => {
-  const hasPair = votes.filter((vote) => vote?.votes === 2).length === 2
-  const isAlone = ({ number, isBeingFenced }: PictureNode): boolean => {
-    const count = votes[number - 1]?.votes
-    return count !== undefined && (isBeingFenced || (hasPair ? count !== 2 : count === 1))
-  }
-  const voters = nodes.filter(({ number }) => votes[number - 1] !== undefined)
-  const main = voters.find((node) => !isAlone(node)) ?? voters[0]
-  return [...Map.groupBy(nodes, (node) => (isAlone(node) ? node : main)).values()].map((members) => {
-    // The members are asked at different moments, so the count that fits the side best is the newest count.
-    const counts = members.flatMap(({ number }) => votes[number - 1] ?? [])
-    const vote = counts.find((count) => count.votes === counts.length) ?? counts[0]
-    return { nodes: members, votes: 0, hasQuorum: false, ...vote }
-  })
-}
-
-const listTroubles = (samples: readonly (Sample | undefined)[]): readonly Trouble[] =>
-  nodeNames.flatMap((node, index) =>
+const listTroubles = (controllers: readonly Controller[]): readonly Trouble[] =>
+  controllers.flatMap((controller) =>
     systemIds.flatMap((system): Trouble | [] => {
-      const kind = samples[index]?.machine.services[system].kind
-      const runsElsewhere = samples.some((sample) => sample?.machine.services[system].kind === 'running')
-      return kind === 'suspended' || (kind === 'stopped' && runsElsewhere)
-        ? { node, system, isHung: kind === 'suspended' }
-        : []
+      const { name: node, sample } = controller
+      const kind = sample?.machine.services[system].kind
+      const ownProcess = findProcessName(system, controller)
+      if (kind === 'suspended') return { node, system, isHung: true, process: ownProcess }
+      const elsewhere = controllers.find((other) => other.sample?.machine.services[system].kind === 'running')
+      if (kind !== 'stopped' || elsewhere === undefined || sample?.machine.isWitness) return []
+      return { node, system, isHung: false, process: ownProcess ? undefined : findProcessName(system, elsewhere) }
     })
   )
 
-/** The controllers are asked at different moments. A holder asked before another got the VIP may have given it up. */
-const isFormerHolder = (nodes: LiveNodes, name: NodeName): boolean => {
-  const readTimes = (node: LiveNode) => (node.kind === 'answering' ? node.times : undefined)
-  const { asked = Number.POSITIVE_INFINITY, vipSince = 0 } = readTimes(nodes[name]) ?? {}
-  return Object.values(nodes).some((other) => (readTimes(other)?.vipSince ?? 0) > Math.max(asked, vipSince))
+/** A holder that was asked before another controller got the VIP may have given the VIP up. */
+const isPresentHolder = ({ node, sample }: Controller, all: readonly Controller[]): boolean => {
+  const readTimes = (one: LiveNode) => (one.kind === 'answering' ? one.times : undefined)
+  const { asked = Number.POSITIVE_INFINITY, vipSince = 0 } = readTimes(node) ?? {}
+  const isOutdated = all.some((other) => (readTimes(other.node)?.vipSince ?? 0) > Math.max(asked, vipSince))
+  return sample?.machine.holdsVip === true && !isOutdated
 }
 
-/** Pacemaker goes on calling a controller unclean for this many milliseconds after the BMC has acted. */
-const confirmationTime = 10_000
+/** Lists a controller's resources from the newest report on its side, so that a moving resource never shows twice. */
+const listResources = (own: Controller, side: readonly Controller[]): readonly string[] | undefined => {
+  const askedAt = ({ node }: Controller): number =>
+    (node.kind === 'answering' && node.askedAt.get('pacemaker.cluster')) || 0
+  const [resources] = side
+    .toSorted((one, other) => askedAt(other) - askedAt(one))
+    .flatMap(({ name, lastSample }) => {
+      const reported = readFacts('pacemaker', name, lastSample).resources
+      return reported?.length ? [reported] : []
+    })
+  return resources?.flatMap(({ name, nodes }) => (nodes.includes(own.name) ? name : []))
+}
 
-const readFencing = (
-  { events, at: now }: LiveState,
-  ofPacemaker: readonly PictureFacts[]
-): Pick<ClusterState, 'fenced' | 'unfenceable'> & { readonly awaited: readonly NodeName[] } => {
-  const isUnclean = (name: NodeName): boolean =>
-    ofPacemaker.some(({ awaitedFencing }) => awaitedFencing?.includes(name))
-  const hasResult = (name: NodeName, result: string): boolean =>
-    ofPacemaker.some(({ lastFencing }) => lastFencing?.[name] === result)
-  const findLastTime = (name: NodeName, kind: 'fenced' | 'booted'): number =>
-    events.findLast(
-      ({ nodes, change }) =>
-        nodes.includes(name) && change.kind === kind && !('outcome' in change && change.outcome !== 'done')
-    )?.at ?? Number.NEGATIVE_INFINITY
-  // The BMC's history alone would not do, because experiments switch controllers off through the BMC, too.
-  const fenced = nodeNames.filter(
-    (name) =>
-      findLastTime(name, 'fenced') > findLastTime(name, 'booted') && (isUnclean(name) || hasResult(name, 'success'))
-  )
-  const awaited = nodeNames.filter((name) => isUnclean(name) && now - findLastTime(name, 'fenced') > confirmationTime)
-  return { fenced, awaited, unfenceable: awaited.filter((name) => hasResult(name, 'failed')) }
+/** The users' last answer may be older or newer than the last answers of the controllers. */
+const readUsers = (areServed: boolean | undefined, serverCount: number): Picture['users'] => {
+  if (areServed === undefined) return undefined
+  if (!areServed) return 'unserved'
+  return serverCount === 0 ? 'unknown' : serverCount === 1 ? 'served' : 'split'
 }
 
 /** @returns undefined before all controllers were asked, and while neither Corosync nor Galera is set up */
 export const readClusterState = (liveState: LiveState, known: KnownState = {}): ClusterState | undefined => {
-  const { events } = liveState
-  const lastSamples = nodeNames.map((name) => findLastSample(liveState.nodes[name]))
-  const votingSystem = known.votingSystem ?? chooseVotingSystem(lastSamples)
-  const isUnasked = (node: LiveNode): boolean =>
+  const { events, at: now } = liveState
+  const controllers = listControllers(liveState, known.frozen)
+  const system = known.votingSystem ?? votingSystems.find((id) => controllers.some((one) => isSetUp(id, one)))
+  const isUnasked = ({ node }: Controller): boolean =>
     node.kind === 'unseen' || (node.kind === 'answering' && node.askedAt.size === 0 && events.length === 0)
-  if (votingSystem === undefined || Object.values(liveState.nodes).some(isUnasked)) return undefined
-  const samples = nodeNames.map((name) =>
-    known.frozen?.includes(name) ? undefined : findPresentSample(liveState.nodes[name])
+  if (system === undefined || controllers.some(isUnasked)) return undefined
+  const ofPacemaker = controllers.map(({ name, sample }) => readFacts('pacemaker', name, sample))
+  const { awaited, ...fencing } = readFencing(liveState, ofPacemaker)
+  const machines = controllers.map((one) =>
+    readMachineState(one, { system, now, isFenced: fencing.fenced.includes(one.name) })
   )
-  const votes = samples.map((sample) => readFacts(votingSystem, sample).vote)
-  const { fenced, awaited, unfenceable } = readFencing(
-    liveState,
-    samples.map((sample) => readFacts('pacemaker', sample))
-  )
-  const holderSamples = nodeNames.map((name, index) =>
-    samples[index]?.machine.holdsVip && !isFormerHolder(liveState.nodes, name) ? samples[index] : undefined
-  )
-  const writers = nodeNames.filter((name) =>
-    holderSamples.some((sample) => readFacts('haproxy', sample).writers?.includes(name))
-  )
-  const readState = (name: NodeName, index: number): PictureNode['state'] => {
-    const [node, sample] = [liveState.nodes[name], samples[index]]
-    if (sample !== undefined)
-      return votes[index] ? 'running' : sample.machine.services[votingSystem].kind === 'suspended' ? 'hung' : 'outside'
-    const machine = node.kind === 'silent' ? node.machine : 'frozen'
-    if (machine === 'stopped' || machine === 'absent' || fenced.includes(name)) return 'off'
-    return machine === 'frozen' || known.frozen?.includes(name) ? 'hung' : 'silent'
-  }
-  const nodes = nodeNames.map((name, index): PictureNode => {
-    const state = readState(name, index)
+  const { sides, votes, returned } = findMembership(machines)
+  const servers = controllers.filter((one) => isPresentHolder(one, controllers))
+  const answers = controllers.map((one, index) => ({
+    awaitedFencing: ofPacemaker[index]?.awaitedFencing ?? [],
+    offline: ofPacemaker[index]?.offline ?? [],
+    writers: (servers.includes(one) && readFacts('haproxy', one.name, one.sample).writers) || [],
+    vipLine: one.sample?.machine.known.vipLine
+  }))
+  const writers = nodeNames.filter((name) => answers.some((one) => one.writers.some(({ node }) => node === name)))
+  const nodes = controllers.map((controller, index): PictureNode => {
+    const { name, lastSample } = controller
+    const number = index + 1
+    const state = returned.includes(number) ? 'joining' : (machines[index]?.state ?? 'silent')
+    const readService = (service: PictureService): ServiceState | undefined => {
+      const own = readServiceState(service, controller)
+      if (service === 'pacemaker' && awaited.includes(name)) return 'unclean'
+      return service === 'galera' && own === 'runs' && writers.includes(name) ? 'writes' : own
+    }
+    // A hung machine keeps its address and its processes.
+    const side = sides.find((numbers) => numbers.includes(number)) ?? (state === 'hung' ? [number] : [])
     return {
-      number: index + 1,
+      number,
       state,
-      // The kernel of a hung machine keeps the address.
-      holdsVip: (state === 'hung' ? lastSamples : holderSamples)[index]?.machine.holdsVip === true,
+      vote: votes.get(number),
+      holdsVip: state === 'hung' ? lastSample?.machine.holdsVip === true : servers.includes(controller),
       isBeingFenced: awaited.includes(name),
       hasDeadBmc: known.deadBmcs?.includes(name) === true,
-      database: readDatabase(samples[index], writers.includes(name))
+      services: Object.fromEntries(pictureServices.map((service) => [service, readService(service)])),
+      resources: listResources(
+        controller,
+        controllers.filter((_, at) => side.includes(at + 1))
+      )
     }
   })
-  const hasTwoServers = holderSamples.filter((sample) => sample !== undefined).length > 1
-  const users = known.areUsersServed === undefined ? undefined : known.areUsersServed ? 'served' : 'unserved'
-  return {
-    picture: { sides: groupSides(nodes, votes), users: users === 'served' && hasTwoServers ? 'split' : users },
-    votingSystem,
-    hasVip:
-      known.hasVip ??
-      (lastSamples.some((sample) => sample?.machine.holdsVip) || events.some(({ change }) => change.kind === 'vip')),
-    writers,
-    fenced,
-    unfenceable,
-    troubles: listTroubles(samples)
-  }
+  const hasVip =
+    known.hasVip ??
+    (controllers.some(({ lastSample }) => lastSample?.machine.holdsVip) ||
+      events.some(({ change }) => change.kind === 'vip'))
+  const mayHaveHolder =
+    known.areUsersServed ||
+    controllers.some(({ lastSample }, index) => nodes[index]?.state === 'silent' && lastSample?.machine.holdsVip)
+  const withoutHolder = mayHaveHolder ? 'unknown' : 'free'
+  const vip = nodes.some(({ holdsVip }) => holdsVip) ? 'held' : hasVip ? withoutHolder : undefined
+  // Without a VIP, the users ask the brokers, so their answers need no holder.
+  const users = readUsers(known.areUsersServed, vip ? servers.length : 1)
+  const troubles = listTroubles(controllers)
+  return { picture: { nodes, sides, vip, users }, votingSystem: system, writers, troubles, answers, ...fencing }
 }

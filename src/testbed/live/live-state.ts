@@ -2,11 +2,31 @@ import { isDeepStrictEqual } from 'node:util'
 import type { QuorateError } from '../../base/errors.ts'
 import { type NodeName, nodeNames } from '../../base/topology.ts'
 import type { KnownState } from '../../engines/engine.ts'
+import type { PictureFacts } from '../../probes/live/live-system.ts'
 import { keepParsedAnswers, type Sample } from '../../probes/live/sample.ts'
 import { getLiveSystem, queries, type SystemId } from '../../probes/live/systems.ts'
 import type { Page } from '../host-services/servers/pages.ts'
 import type { PowerAction } from '../host-services/servers/power.ts'
 import type { LiveEvent } from './change.ts'
+
+/** The picture can show the votes of these systems. The first system that is set up counts. */
+export const votingSystems = ['corosync', 'galera'] as const
+export type VotingSystem = (typeof votingSystems)[number]
+
+interface CountTimes {
+  /** The first query that gave the present count was sent at this time. */
+  readonly since: number
+  /** The daemon was seen to start at this time, and has met no other member since. */
+  readonly aloneSinceStart: number | undefined
+}
+
+/** The controllers answer at different moments, so the picture needs the times of their answers. */
+export interface AnswerTimes {
+  readonly asked: number
+  /** The first answer with the VIP came at this time. */
+  readonly vipSince: number | undefined
+  readonly counts?: Readonly<Record<VotingSystem, CountTimes>>
+}
 
 export type LiveNode =
   /** The controller has not answered yet, or Quorate failed to read its answer. */
@@ -16,8 +36,7 @@ export type LiveNode =
       readonly kind: 'answering'
       readonly sample: Sample
       readonly askedAt: ReadonlyMap<string, number>
-      /** The sample was asked for at `asked`, and the first answer with the VIP came at `vipSince`. */
-      readonly times?: { readonly asked: number; readonly vipSince: number | undefined }
+      readonly times?: AnswerTimes
       /** This sample keeps the last answers of late daemons. Corosync is silent while it forms a new membership. */
       readonly steadySample?: Sample
     }
@@ -60,6 +79,13 @@ export const noNodes: LiveNodes = {
 export const noLiveState: LiveState = { at: 0, nodes: noNodes, fencing: [], events: [] }
 
 export const findSample = (node: LiveNode): Sample | undefined => (node.kind === 'answering' ? node.sample : undefined)
+
+/** Finds the last answer of a controller, with the earlier answers of its late daemons. */
+export const findLastSample = (node: LiveNode): Sample | undefined =>
+  node.kind === 'unseen' ? undefined : (node.kind === 'answering' && node.steadySample) || node.sample
+
+export const readFacts = (system: SystemId, node: NodeName, sample: Sample | undefined): PictureFacts =>
+  (sample && getLiveSystem(system).picture?.(keepParsedAnswers(sample.answers[system]), node)) ?? {}
 
 /** Lists the controllers with the VIP. A silent controller keeps the VIP until another controller has it. */
 export const listVipHolders = (nodes: LiveNodes): readonly NodeName[] => {

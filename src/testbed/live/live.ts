@@ -8,7 +8,8 @@ import { type QueryId, queries, type SystemQuery } from '../../probes/live/syste
 import { DamageWatch } from './damage-watch.ts'
 import { HostFiles, type HostPaths } from './host-files.ts'
 import { appendEvents, listEventsBetween } from './live-events.ts'
-import { hasNews, keepEarlierAnswers, type LiveNode, type LiveState, noLiveState } from './live-state.ts'
+import { hasNews, type LiveNode, type LiveState, noLiveState } from './live-state.ts'
+import { receiveSample } from './receive.ts'
 import { choosePace, isResting, isSearchDue, type Situation, selectQueries } from './schedule.ts'
 
 /** A controller that has not answered for this long while a query is open counts as silent. */
@@ -170,7 +171,7 @@ export class LiveCluster {
       // A reboot or a restored snapshot has closed the channel, so a new channel is tried, once.
       const isClosed = wasOpen && connection.channel === undefined && !this.#isOver
       if (sample === undefined && isClosed) sample = await this.#sample(name, connection)
-      if (sample !== undefined) this.#receive(connection, sample, asked)
+      if (sample !== undefined) this.#receive(name, sample, asked)
       else if (connection.channel === undefined || Date.now() - connection.answeredAt >= silentAfter)
         this.#fallSilent(connection)
     } catch (error) {
@@ -223,15 +224,12 @@ export class LiveCluster {
     return selectQueries(this.#situation, connection, Object.values(this.#connections), sample)
   }
 
-  #receive(connection: Connection, sample: Sample, asked: number): void {
+  #receive(name: NodeName, sample: Sample, asked: number): void {
     if (this.#isOver) return
+    const connection = this.#connections[name]
     const before = connection.node
-    const shown = this.#isOverloaded && before.kind === 'answering' ? keepEarlierAnswers(before.sample, sample) : sample
-    const steadySample =
-      before.kind === 'answering' ? keepEarlierAnswers(before.steadySample ?? before.sample, sample) : sample
-    const vipSince = (before.kind === 'answering' && before.times?.vipSince) || Date.now()
-    const times = { asked, vipSince: sample.machine.holdsVip ? vipSince : undefined }
-    connection.node = { kind: 'answering', sample: shown, askedAt: new Map(connection.askedAt), steadySample, times }
+    const arrival = { asked, now: Date.now(), isOverloaded: this.#isOverloaded, askedAt: new Map(connection.askedAt) }
+    connection.node = receiveSample(name, before, sample, arrival)
     connection.answeredAt = Date.now()
     // A change on one controller may be seen by all.
     if (before.kind === 'answering' && hasNews(before.sample, sample)) this.expectChange()

@@ -2,10 +2,11 @@ import { type ReactElement, useMemo, useState } from 'react'
 import { nodeNames } from '../../base/topology.ts'
 import type { MenuEntry } from '../../course/quorum-model/play.ts'
 import type { Language } from '../../i18n/messages.ts'
+import type { FailureView } from '../../render/picture/failure.ts'
 import type { Tone } from '../../render/terminal/paint.ts'
 import { wrapText } from '../../render/terminal/wrap.ts'
 import { type FaultOrder, findVictim, listFaults, type MenuFault, parseFaultOrder } from '../../testbed/faults/menu.ts'
-import { describeMoment } from '../../testbed/faults/moments.ts'
+import { describeResult, getTimeSinceFault, viewRequests, viewStep } from '../../testbed/faults/report.ts'
 import { type ClusterState, listHolders, readClusterState } from '../../testbed/live/cluster-state.ts'
 import { describeState } from '../../testbed/live/cluster-words.ts'
 import { formatError } from '../frame/notice.ts'
@@ -29,10 +30,10 @@ type Choice = FaultOrder | 'repair'
 const buildMenu = (
   faults: readonly MenuFault[],
   state: ClusterState,
-  { messages }: Language
+  { locale, messages }: Language
 ): readonly MenuEntry<Choice>[] =>
   faults.map((fault) => {
-    if (!fault.hasVictim) return { label: fault.title, play: () => ({ fault, victim: undefined }) }
+    if (!fault.hasVictim) return { label: fault.title[locale], play: () => ({ fault, victim: undefined }) }
     const entries = nodeNames.map((node) => ({
       label: messages.faults.victim({
         node,
@@ -41,7 +42,7 @@ const buildMenu = (
       }),
       play: () => ({ fault, victim: node })
     }))
-    return { label: fault.title, entries }
+    return { label: fault.title[locale], entries }
   })
 
 /** A lesson may name a fault or a role that this cluster lacks. The menu then opens at its beginning. */
@@ -67,39 +68,38 @@ export const FaultScreen = ({ asked, notice, isVisible, onClose }: FaultScreenPr
   const words = messages.faults
   const liveState = useLive(ui)
   useWatching(ui)
-  const { phase, report, step, error, cause, repair, interrupt } = useFaultRun()
-  /** The moment with this index shows. Without an index, the screen follows the cluster. */
+  const { phase, report, step: work, error, cause, repair, interrupt } = useFaultRun()
+  /** The step with this index shows. Without an index, the screen follows the cluster. */
   const [shown, setShown] = useState<number>()
   const [showsEvents, setShowsEvents] = useState(false)
   const ofLiveView = useMemo(() => readClusterState(liveState), [liveState])
   if (!isVisible) return undefined
 
-  const moments = report?.moments ?? []
+  const steps = report?.steps ?? []
   const isRecording = phase !== 'over' && report !== undefined
-  const present = isRecording ? report.present : ofLiveView
-  const index = shown ?? (isRecording ? moments.length - 1 : moments.length)
-  const moment = moments[index]
-  const faults = listFaults(study.course, language, liveState)
+  const present = isRecording ? report.state : ofLiveView
+  const index = shown ?? (isRecording ? steps.length - 1 : steps.length)
+  const step = isRecording && shown === undefined ? report.present : steps[index]
+  const faults = listFaults(study.course, liveState)
   const repairEntries =
     phase === 'faulty' ? [{ label: messages.quorumModel.menu.repair, play: (): Choice => 'repair' }] : []
   const menu = phase === 'working' || !present ? [] : [...repairEntries, ...buildMenu(faults, present, language)]
 
-  const describePresent = (): string => {
-    if (present !== undefined) return describeState(present, language)
-    return liveState.at === 0 ? messages.tui.loading : messages.errors['fault-no-cluster']({}).message
+  const viewPresent = (): FailureView => {
+    if (present === undefined)
+      return { sentence: liveState.at === 0 ? messages.tui.loading : messages.errors['fault-no-cluster']({}).message }
+    const { text, evidence } = describeState(present, language)
+    const requests = report && viewRequests(report, report.present.at, language)
+    return { picture: present.picture, sentence: text, evidence, requests }
   }
   const describePrompt = (): readonly [Tone, string] => {
     if (notice !== undefined) return ['accent', notice]
     if (error !== undefined) return ['bad', formatError(error, messages)]
-    if (phase === 'working') return ['strong', `${step ? messages.engine.steps[step] : words.beginning}…`]
+    if (phase === 'working') return ['strong', `${work ? messages.engine.steps[work] : words.beginning}…`]
     return ['strong', present ? words.prompts[phase === 'faulty' && shown !== undefined ? 'past' : phase] : '']
   }
   const [tone, prompt] = describePrompt()
-  const result = [
-    // A screen reader would read a growing outage out again and again.
-    report?.outage && !(paint.spoken && isRecording) ? words.outage(report.outage) : [],
-    report?.hasRecovered === undefined ? [] : report.hasRecovered ? words.recovered : words.notRecovered.inUi
-  ].flat()
+  const view = report && step ? viewStep(report, step, language) : viewPresent()
   return (
     <PictureScreen
       // The cursor finds the asked fault only once the cluster is known.
@@ -107,14 +107,18 @@ export const FaultScreen = ({ asked, notice, isVisible, onClose }: FaultScreenPr
       scope="faults"
       title={words.title}
       aside={
-        moment
-          ? words.moment({ at: index + 1, count: moments.length, time: messages.drill.time(moment.at) })
+        report && step
+          ? words.moment({
+              at: index + 1,
+              count: steps.length,
+              time: messages.drill.time(getTimeSinceFault(report, steps[index] ?? step))
+            })
           : words.now
       }
-      picture={(shown === undefined ? present : moment?.state)?.picture}
-      sentence={moment ? describeMoment(moments, index, language) : describePresent()}
+      // A screen reader would read a growing outage out again and again.
+      view={paint.spoken && isRecording ? { ...view, requests: undefined } : view}
       prompt={[
-        ...wrapText(messages.cli.sentences(result), size.columns),
+        ...wrapText(report ? describeResult(report, 'inUi', language) : '', size.columns).filter(Boolean),
         ...wrapText(prompt, size.columns).map((row) => paint(tone, row))
       ]}
       menu={menu}
@@ -126,7 +130,7 @@ export const FaultScreen = ({ asked, notice, isVisible, onClose }: FaultScreenPr
       }}
       onStep={(by) => {
         const next = Math.max(0, index + by)
-        setShown(next < moments.length - (isRecording ? 1 : 0) ? next : undefined)
+        setShown(next < steps.length - (isRecording ? 1 : 0) ? next : undefined)
       }}
       onClose={() => {
         if (phase === 'working') ui.say(words.busy)

@@ -1,16 +1,12 @@
 import { type ReactElement, useState } from 'react'
 import type { MenuEntry } from '../../course/quorum-model/play.ts'
-import type { Picture } from '../../render/picture/state.ts'
-import { fitText } from '../../render/terminal/cells.ts'
-import { wrapText } from '../../render/terminal/wrap.ts'
+import { drawFailure, type FailureView } from '../../render/picture/failure.ts'
 import { type Foot, Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
-import { findFirstRow } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
-import { cursorSign } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
-import { drawPictureRows } from './picture-rows.ts'
+import { drawMenu } from './menu-rows.ts'
 
 /** The cursor is at an entry of the menu itself, or in the list of the entry `opened`. */
 export interface MenuCursor {
@@ -24,9 +20,8 @@ export interface PictureScreenProps<Choice> {
   readonly aside: string
   /** These rows stand above the picture. */
   readonly head?: readonly string[]
-  readonly picture: Picture | undefined
-  readonly sentence: string
-  /** These rows stand between the sentence and the menu. An opened list shows its name in place of the last row. */
+  readonly view: FailureView
+  /** These rows stand between the view and the menu. An opened list shows its name in place of the last row. */
   readonly prompt: readonly string[]
   readonly menu: readonly MenuEntry<Choice>[]
   readonly firstCursor?: MenuCursor | undefined
@@ -40,12 +35,12 @@ export interface PictureScreenProps<Choice> {
   readonly cover?: ReactElement | undefined
 }
 
-/** The sentence gets at least this many rows, so that the menu does not jump from moment to moment. */
-const sentenceRows = 3
+/** An opened list, or a menu in which the learner moves, gets this many rows, even if they hide the time line. */
+const usedMenuRows = 4
 
-/** Shows a cluster, a menu of faults, and keys that step through time, for the model and the real controllers. */
+/** Shows a cluster, a menu of faults, and keys that step through time: for the model, the real controllers and a replay. */
 export const PictureScreen = <Choice,>(props: PictureScreenProps<Choice>): ReactElement => {
-  const { scope, menu, picture, prompt, onStep } = props
+  const { scope, menu, view, prompt, onStep } = props
   const { language, paint, size } = useUi()
   const { messages } = language
   const [{ opened, index: wanted }, setCursor] = useState<MenuCursor>(props.firstCursor ?? { index: 0 })
@@ -75,30 +70,19 @@ export const PictureScreen = <Choice,>(props: PictureScreenProps<Choice>): React
   if (overlay !== undefined) return overlay
 
   const { columns } = size
-  const sentence = wrapText(props.sentence, columns)
-  const above = [
-    ...(props.head ?? []),
-    ...(picture ? drawPictureRows(picture, columns, messages, paint) : []),
-    ...sentence,
-    ...Array<string>(Math.max(0, sentenceRows - sentence.length)).fill(''),
-    ...(parent ? [...prompt.slice(0, -1), paint('strong', parent.label)] : prompt)
-  ]
-  const list = entries.map(({ label }, at) => {
-    if (at !== index) return fitText(`  ${label}`, columns)
-    return fitText(
-      paint.spoken ? messages.tui.spoken.chosen(label) : `${paint('accent', cursorSign)} ${paint('strong', label)}`,
-      columns
-    )
-  })
   const room = { columns, rows: size.rows - 3 }
-  const listRows = Math.max(1, room.rows - above.length)
-  const from = findFirstRow(list.length, listRows, index)
-  const foot: Foot = ['time', 'move', 'pick', ...(props.foot ?? []), 'back']
+  const head = props.head ?? []
+  const shownPrompt = parent ? [...prompt.slice(0, -1), paint('strong', parent.label)] : prompt
+  // The size of the picture must not depend on the prompt, whose rows come and go.
+  const failure = drawFailure(view, { columns, rows: room.rows - head.length - 2 }, messages, paint)
+  const leastMenuRows = Math.min(entries.length, parent || index > 0 ? usedMenuRows : 1)
+  const above = [...[...head, ...failure].slice(0, room.rows - shownPrompt.length - leastMenuRows), ...shownPrompt]
+  const labels = entries.map(({ label }) => label)
+  const list = drawMenu(labels, index, { columns, rows: room.rows - above.length }, messages, paint)
+  const foot: Foot = ['time', ...(menu.length > 0 ? (['move', 'pick'] as const) : []), ...(props.foot ?? []), 'back']
   return (
     <Frame scope={scope} title={props.title} aside={props.aside} foot={foot}>
-      {props.cover ?? (
-        <Rows size={room} rows={[...above.slice(0, room.rows - 1), ...list.slice(from, from + listRows)]} />
-      )}
+      {props.cover ?? <Rows size={room} rows={[...above, ...list]} />}
     </Frame>
   )
 }

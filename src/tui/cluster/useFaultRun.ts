@@ -3,7 +3,7 @@ import { Interrupted } from '../../base/errors.ts'
 import type { ProgressStep } from '../../base/job.ts'
 import type { FaultRun } from '../../testbed/faults/fault-run.ts'
 import type { FaultOrder } from '../../testbed/faults/menu.ts'
-import type { FaultReport } from '../../testbed/faults/observer.ts'
+import type { FaultReport } from '../../testbed/faults/report.ts'
 import { useUi } from '../frame/ui.ts'
 import { useWork } from '../work/useWork.ts'
 

@@ -4,9 +4,10 @@ import { stripControl } from '../../base/text/control.ts'
 import { type DrillRecording, maxNotesLength } from '../../checks/drills/recording.ts'
 import { wrapParagraph } from '../../checks/drills/text/recording-rows.ts'
 import { buildReview, layOutDrillReview, type Review } from '../../checks/drills/text/review.ts'
+import type { FailureStep } from '../../checks/outages/steps.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { cutText, measureWidth } from '../../render/terminal/cells.ts'
-import { saveNotes } from '../../testbed/drills/recordings.ts'
+import { readSteps, saveNotes } from '../../testbed/drills/recordings.ts'
 import { readShift } from '../../testbed/drills/shift.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { drawNotice } from '../frame/notice.ts'
@@ -14,6 +15,7 @@ import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
 import { useScreen } from '../frame/useScreen.tsx'
+import { ReplayScreen } from './ReplayScreen.tsx'
 
 interface NotesProps {
   readonly before: string
@@ -60,6 +62,7 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
   const [review, setReview] = useState<Review>()
   const [scroll, setScroll] = useState(0)
   const [isWriting, setWriting] = useState(false)
+  const [replayed, setReplayed] = useState<readonly FailureStep[]>()
   useEffect(() => {
     readShift(home, recording)
       .then((shift) => buildReview(recording, drills, study, locale, shift))
@@ -79,9 +82,20 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
     move,
     page: (by: number) => move(by * (room - 1)),
     edge: (by: number) => move(by * limit),
-    notes: () => setWriting(true)
+    notes: () => setWriting(true),
+    replay: () => void readSteps(home, recording).then(setReplayed, sayProblem)
   }
-  const overlay = useScreen('drills', isWriting ? undefined : commands)
+  const overlay = useScreen('drills', isWriting || replayed ? undefined : commands)
+  const title = review?.drill.title[locale] ?? messages.drill.title
+  if (replayed)
+    return (
+      <ReplayScreen
+        title={title}
+        timeline={recording.timeline}
+        steps={replayed}
+        onClose={() => setReplayed(undefined)}
+      />
+    )
   if (isWriting) {
     const save = (notes: string): void => {
       setWriting(false)
@@ -93,13 +107,7 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
   const position = limit === 0 ? '' : messages.tui.lab.position(first + 1, first + room, rows.length)
   return (
     overlay ?? (
-      <Frame
-        scope="drills"
-        title={review?.drill.title[locale] ?? messages.drill.title}
-        aside={position}
-        notice={said}
-        foot={['page', 'notes', 'back']}
-      >
+      <Frame scope="drills" title={title} aside={position} notice={said} foot={['page', 'replay', 'notes', 'back']}>
         <Rows size={{ columns, rows: room }} rows={rows.slice(first, first + room)} />
       </Frame>
     )

@@ -64,6 +64,7 @@ export type UiCommand =
   | 'onCall'
   | 'review'
   | 'notes'
+  | 'replay'
   | 'diagnose'
   | 'finishDrill'
   | 'abortDrill'
@@ -128,6 +129,7 @@ export const bindings: readonly Binding[] = [
   { command: 'onCall', keys: { o: 0 }, shown: 'o', scopes: ['drills'] },
   { command: 'review', keys: { r: 0 }, shown: 'r', scopes: ['drills'] },
   { command: 'notes', keys: { n: 0 }, shown: 'n', scopes: ['drills'] },
+  { command: 'replay', keys: { F: 0 }, shown: 'F', scopes: ['drills'] },
   { command: 'diagnose', keys: { a: 0 }, shown: 'a', scopes: ['drill'] },
   { command: 'finishDrill', keys: { f: 0 }, shown: 'f', scopes: ['drill'] },
   { command: 'abortDrill', keys: { x: 0 }, shown: 'x', scopes: ['drill'] },

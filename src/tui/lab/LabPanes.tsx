@@ -1,5 +1,6 @@
 import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { NodeName } from '../../base/topology.ts'
+import type { Play } from '../../course/quorum-model/play.ts'
 import type { MouseAct } from '../../render/terminal/mouse.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { Frame } from '../frame/Frame.tsx'
@@ -52,6 +53,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   useRecording(model, shells, isVisible, dispatch)
   const [isSearching, setIsSearching] = useState(false)
   const [isPlaying, setIsPlaying] = useState(false)
+  const [plays, setPlays] = useState<Readonly<Record<number, Play>>>({})
   const { scene } = model
   const isReading = state.page === 'lesson' && state.panes.focus === 'lesson'
   // While a check is red, Enter explains that check.
@@ -85,7 +87,12 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   }
   useMouse(hasKeys && overlay === undefined ? onMouse : undefined)
   if (!isVisible || overlay !== undefined) return overlay
-  if (playedScene) return <SceneScreen scene={playedScene} onClose={() => setIsPlaying(false)} />
+  if (playedScene) {
+    const keep = (play: Play): void => setPlays({ ...plays, [state.section]: play })
+    return (
+      <SceneScreen scene={playedScene} play={plays[state.section]} onPlay={keep} onClose={() => setIsPlaying(false)} />
+    )
+  }
   if (isSearching) return <SearchScreen model={model} dispatch={dispatch} onClose={() => setIsSearching(false)} />
 
   const isSheet = data.challenge?.showsLesson === false

@@ -88,11 +88,15 @@ describe('the site in a browser', needs('chromium'), () => {
     const page = await openOwnPart()
     const cut = ['Cut the network', 'between controller3 and controller4']
     await press(page, ...cut)
-    expect(await playToEnd(page)).toMatch(/Goal:.*3\/7 votes · NO quorum.*VIP.*4\/7 votes · quorum/s)
+    expect(await playToEnd(page)).toMatch(/Goal:.*3\/7 votes\s+NO quorum.*cut.*4\/7 votes\s+quorum.*VIP/s)
     await press(page, 'Quorum: 4')
+    await page.keyboard.press('Escape')
+    expect(await page.locator('.menu > div').count()).toBe(0)
+    await page.keyboard.press('Enter')
     await page.getByRole('button', { name: '3', exact: true }).click()
-    await press(page, ...cut)
-    expect(await playToEnd(page)).toMatch(/Reached:.*TWO CONTROLLERS HOLD THE VIP/s)
+    expect(await playToEnd(page)).toMatch(/Reached:.*2 CONTROLLERS HOLD THE VIP/s)
+    expect((await page.locator('.goal').boundingBox())?.y).toBeGreaterThan(0)
+    expect(await page.locator(':focus').innerText()).toContain('Next step')
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
   })
 

@@ -24,4 +24,7 @@ export const cases: readonly RealCase[] = policies.flatMap((policy) =>
   )
 )
 
+/** After the cut of this case has left two holders of the VIP, the cut is taken away. */
+export const repairCase: RealCase = { name: 'freeze.no-fencing.repair', policy: 'freeze', fencing: false, fault: 'cut' }
+
 export const fileOf = ({ name }: RealCase): string => `test/fixtures/quorum-model/${name}.json`

@@ -11,7 +11,7 @@ import {
   playFault,
   type World
 } from '../../../src/course/quorum-model/rules.ts'
-import { cases, fileOf, type RealCase, type RealEvent } from './cases.ts'
+import { cases, fileOf, type RealCase, type RealEvent, repairCase } from './cases.ts'
 
 /** A call of a BMC cannot be seen from outside, and each controller counts for itself. */
 const nameOf = (step: Moment['step'] | RealEvent): string[] =>
@@ -56,4 +56,15 @@ describe.each(cases)('the case $name', (real) => {
     it('has the steps that the model shows, in the same order', () => {
       expect(later.flatMap(({ step }) => nameOf(step))).toEqual(events.flatMap(nameOf))
     })
+})
+
+it('the repair of a double VIP stops both copies and then starts one, as on real controllers', () => {
+  const steps = playFault(play(repairCase).at(-1)!.world, { kind: 'repair' }).map(({ step }) => step)
+  const inModel = steps.flatMap((step) => (step.kind === 'stop-all' ? step.nodes.map(() => 'release') : step.kind))
+  const isOfVip = (kind: string) => kind === 'release' || kind === 'take'
+  expect(inModel.filter(isOfVip)).toEqual(
+    readEvents(repairCase)
+      .map(({ kind }) => kind)
+      .filter(isOfVip)
+  )
 })

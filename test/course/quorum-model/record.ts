@@ -17,7 +17,7 @@ import { withTestbed } from '../../../src/testbed/machines/session.ts'
 import { runText } from '../../../src/testbed/solving/run-script.ts'
 import { waitUntilLabs } from '../../../src/testbed/workspace/prepare.ts'
 import { programFile } from '../../tools/program.ts'
-import { cases, fileOf, type RealCase, type RealEvent } from './cases.ts'
+import { cases, fileOf, type RealCase, type RealEvent, repairCase } from './cases.ts'
 
 const home = locateHome(process.env)
 const study = await openStudy(home, builtInFolder)
@@ -42,7 +42,7 @@ const lookScript = `echo "$(corosync-quorumtool -s | awk '/^Total votes/ { print
 /** A case is over after so many seconds without an event. */
 const quietSeconds = 30
 
-const watch = async ({ controllers }: Testbed): Promise<readonly RealEvent[]> => {
+const watch = async ({ controllers }: Testbed, holders: readonly number[]): Promise<readonly RealEvent[]> => {
   const began = performance.now()
   const seconds = (): number => Math.round((performance.now() - began) / 100) / 10
   const events: RealEvent[] = []
@@ -52,7 +52,7 @@ const watch = async ({ controllers }: Testbed): Promise<readonly RealEvent[]> =>
     if (!events.some((event) => event.kind === kind)) note(kind, node)
   }
   const watchNode = async (name: NodeName, index: number): Promise<void> => {
-    let heldVip = index === 0
+    let heldVip = holders.includes(index + 1)
     for (; !isOver(); await setTimeout(100)) {
       const state = await controllers.stateOf(name).catch(() => undefined)
       if (state === 'stopped') return note('fenced', index + 1)
@@ -76,7 +76,7 @@ const context = { home, courseFolder: builtInFolder, program: programFile, comma
 await withTestbed({ ...context, connect: (kind) => openEngine(kind, home) }, 'exclusively', job, async (first) => {
   const points = new Checkpoints({ open: first, study, locale: 'en', job, records: false }, () => undefined)
   const wanted = process.argv.slice(2)
-  for (const real of cases.filter(({ name }) => wanted.length === 0 || wanted.includes(name))) {
+  for (const real of [...cases, repairCase].filter(({ name }) => wanted.length === 0 || wanted.includes(name))) {
     await writeDeadBmcs(home, [])
     await points.reach([...listNeededLabs(study.course, lab), lab])
     const { open } = points.contextFor(lab)
@@ -86,7 +86,11 @@ await withTestbed({ ...context, connect: (kind) => openEngine(kind, home) }, 'ex
     const { stdout } = await open.controllers.exec('controller1', ['dpkg-query', '-W', 'corosync', 'pacemaker'])
     if (real.fault === 'dead-bmc') await writeDeadBmcs(home, ['controller1'])
     await (real.fault === 'hang' ? open.controllers.freeze(['controller1']) : run(cutScript))
-    const events = await watch(open)
+    let events = await watch(open, [1])
+    if (real === repairCase) {
+      await run('nft delete table inet cut')
+      events = await watch(open, [1, ...events.flatMap(({ kind, node }) => (kind === 'take' ? node : []))])
+    }
     writeFileSync(fileOf(real), `${JSON.stringify({ packages: stdout.trim().split('\n'), events }, null, 2)}\n`)
     process.stdout.write(`${real.name}: ${events.map(({ kind, node }) => `${kind} ${node}`).join(', ')}\n`)
     if ((await open.controllers.stateOf('controller1')) === 'frozen') await open.controllers.thaw(['controller1'])

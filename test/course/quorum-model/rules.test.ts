@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { describeMoment, toPicture } from '../../../src/course/quorum-model/describe.ts'
-import { beginPlay, buildMenu, moveInTime, type Play } from '../../../src/course/quorum-model/play.ts'
+import { beginPlay, buildMenu, getPresentMoment, moveInTime, type Play } from '../../../src/course/quorum-model/play.ts'
 import {
   countMajority,
   createWorld,
@@ -16,6 +16,7 @@ import { loadMessages } from '../../../src/i18n/locale.ts'
 import { drawPicture } from '../../../src/render/picture/picture.ts'
 import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
+import { listViolations } from '../../render/picture/invariants.ts'
 
 const [en, zh] = [await loadMessages('en'), await loadMessages('zh-CN')]
 const runs = { seed: 109, numRuns: 300 }
@@ -28,7 +29,7 @@ const anySettings = fc
 const playAtRandom = (settings: Settings, choices: readonly (readonly number[])[], isFromTheEnd: boolean): Play =>
   choices.reduce((before, [first = 0, second = 0, steps = 0]) => {
     const play = moveInTime(before, isFromTheEnd ? Infinity : steps % 4)
-    const faults = buildMenu(play, en).slice(0, -4)
+    const faults = buildMenu(play, en).slice(0, -5)
     const entry = faults[first % faults.length]!
     const chosen = 'entries' in entry ? entry.entries[second % entry.entries.length]! : entry
     return 'play' in chosen ? chosen.play() : play
@@ -68,9 +69,7 @@ describe('the model, with two to seven nodes', () => {
         const { world } = playAtRandom(settings, choices, true).moments.at(-1)!
         expect(listReactions(world)).toEqual([])
         for (const side of listPartitions(world).filter(({ length }) => length >= settings.quorum))
-          expect(side.some(({ holdsVip }) => holdsVip) || world.nodes.some(({ fence }) => fence === 'failed')).toBe(
-            true
-          )
+          expect(side.some(({ holdsVip }) => holdsVip) || world.nodes.some(({ fence }) => fence?.hasFailed)).toBe(true)
       }),
       runs
     ))
@@ -80,7 +79,7 @@ describe('the model, with two to seven nodes', () => {
       fc.property(anySettings, anyChoices, (settings, choices) => {
         const broken = playAtRandom(settings, choices, true).moments.at(-1)!.world
         const { world } = playFault(broken, { kind: 'repair' }).at(-1)!
-        expect(toPicture(world)).toMatchObject({ users: 'served', sides: [{ votes: settings.nodes }] })
+        expect(toPicture(world)).toMatchObject({ users: 'served', sides: [{ length: settings.nodes }] })
       }),
       runs
     ))
@@ -96,45 +95,94 @@ describe('the model, with two to seven nodes', () => {
   })
 })
 
-describe('the picture of the model', () => {
-  it('fits 80 columns in both languages, and is ASCII in English', () =>
-    fc.assert(
-      fc.property(anySettings, anyChoices, (settings, choices) => {
-        for (const moment of playAtRandom(settings, choices, false).moments) {
-          const draw = (messages: typeof en) => drawPicture(toPicture(moment.world), messages, createPaint(false, true))
-          expect(draw(en).join('') + describeMoment(moment, { locale: 'en', messages: en })).toMatch(/^[ -~]+$/)
-          for (const rows of [draw(en), draw(zh)]) {
-            expect(new Set(rows.slice(1).map(measureWidth)).size).toBe(1)
-            expect(Math.max(...rows.map(measureWidth))).toBeLessThanOrEqual(80)
-            expect(rows.join('')).not.toContain('…')
-          }
-        }
-      }),
-      { ...runs, numRuns: 60 }
-    ))
+const inEnglish = { locale: 'en', messages: en } as const
 
-  const split = toPicture(endOf({ nodes: 3, quorum: 2, policy: 'freeze', fencing: false }, { kind: 'cut', node: 1 }))
+/** Chooses an entry of the menu by the beginning of its label, and goes to the last step. */
+const choose = (play: Play, outer: string, inner = ''): Play => {
+  const entry = buildMenu(play, en).find(({ label }) => label.startsWith(outer))!
+  const chosen = 'entries' in entry ? entry.entries.find(({ label }) => label.startsWith(inner))! : entry
+  return 'play' in chosen ? moveInTime(chosen.play(), Infinity) : play
+}
 
-  it('shows two holders of the VIP without colours', () => {
-    expect(drawPicture(split, en, createPaint(false, false)).map((row) => row.trimEnd())).toEqual([
-      '!! TWO CONTROLLERS HOLD THE VIP !! Users get conflicting answers.',
-      '+--------+ X +--------+ +--------+',
-      '|   c1   | X |   c2   |=|   c3   |',
-      '|  runs  | X |  runs  | |  runs  |',
-      '|!!VIP!! | X |        | |!!VIP!! |',
-      '+--------+ X +--------+ +--------+',
-      '1/3 votes          2/3 votes',
-      'NO quorum           quorum'
-    ])
+describe('a play of the model', () => {
+  const seven = { nodes: 7, quorum: 4, policy: 'stop', fencing: false } as const
+  const split = choose(beginPlay(seven), 'Cut', 'between controller3')
+
+  it('keeps the cut when the quorum is changed, and says that both sides have quorum', () => {
+    const moment = getPresentMoment(choose(split, 'Quorum', '3'))
+    expect(holdersIn(moment.world)).toEqual([1, 7])
+    expect(describeMoment(moment, inEnglish)).toContain('Both sides have quorum')
   })
 
-  it('is sentences for a screen reader', () => {
-    expect(drawPicture(split, en, createPaint(false, true, { spoken: true })).slice(1)).toEqual([
-      'The network is cut into two sides.',
-      'Side 1 counts 1 of 3 votes, and has no quorum.',
-      'controller1 runs, holds the VIP.',
-      'Side 2 counts 2 of 3 votes, and has quorum.',
-      'controller2 runs. controller3 runs, holds the VIP.'
-    ])
+  it('keeps the first cut after a second cut', () =>
+    expect(toPicture(getPresentMoment(choose(split, 'Cut', 'between controller5')).world).sides).toEqual([
+      [1, 2, 3],
+      [4, 5],
+      [6, 7]
+    ]))
+
+  it('leaves out the fault of a node that no longer exists', () =>
+    expect(choose(split, 'Nodes', '3').moments).toHaveLength(1))
+
+  it.each([
+    { ...seven, quorum: 3 },
+    { ...seven, nodes: 3, quorum: 2, policy: 'ignore' },
+    { ...seven, nodes: 2, quorum: 1 }
+  ] as const)('lets both sides ask before a BMC answers, with $nodes nodes and a quorum of $quorum', (settings) => {
+    const cut = { kind: 'cut', node: Math.floor(settings.nodes / 2) } as const
+    const moments = playFault(createWorld({ ...settings, fencing: true }), cut)
+    expect(moments.slice(1, 5).map(({ step }) => step.kind)).toEqual(['count', 'ask-bmc', 'ask-bmc', 'fenced'])
+    expect(describeMoment(moments[3]!, inEnglish)).toContain('either side could win')
+    expect(describeMoment(moments.at(-1)!, inEnglish)).toContain('That was luck')
+  })
+
+  it('stops both copies of a double VIP before it starts one', () => {
+    const twice = endOf({ nodes: 3, quorum: 2, policy: 'freeze', fencing: false }, { kind: 'cut', node: 1 })
+    const holderCounts = playFault(twice, { kind: 'repair' }).map(({ world }) => holdersIn(world).length)
+    expect(holderCounts).toEqual([2, 2, 0, 1])
+  })
+})
+
+describe('the picture of the model', () => {
+  const anyQuorum = anySettings.chain((settings) =>
+    fc.integer({ min: 1, max: settings.nodes }).map((quorum) => ({ ...settings, quorum }))
+  )
+
+  it('keeps the invariants at every step', () =>
+    fc.assert(
+      fc.property(anyQuorum, anyChoices, (settings, choices) => {
+        for (const moment of playAtRandom(settings, choices, false).moments) {
+          const truth = {
+            votes: { needed: settings.quorum, expected: settings.nodes },
+            mayBeCut: moment.world.cuts.length > 0
+          }
+          expect(listViolations(toPicture(moment.world), describeMoment(moment, inEnglish), truth)).toEqual([])
+        }
+      }),
+      runs
+    ))
+
+  it('fits 80 columns in both languages, with no word cut', () =>
+    fc.assert(
+      fc.property(anyQuorum, anyChoices, (settings, choices) => {
+        for (const { world } of playAtRandom(settings, choices, false).moments)
+          for (const messages of [en, zh]) {
+            const rows = drawPicture(toPicture(world), { columns: 80 }, messages, createPaint(false, true))
+            expect(new Set(rows.map(measureWidth))).toEqual(new Set([80]))
+            expect(rows.join('')).not.toContain('…')
+          }
+      }),
+      { ...runs, numRuns: 40 }
+    ))
+
+  it('counts the holders of the VIP', () => {
+    const thrice = endOf(
+      { nodes: 7, quorum: 4, policy: 'stop', fencing: false },
+      { kind: 'hang', node: 1 },
+      { kind: 'hang', node: 7 }
+    )
+    expect(drawPicture(toPicture(thrice), { columns: 80 }, en, createPaint(false, false))[0]).toContain(
+      '3 CONTROLLERS HOLD'
+    )
   })
 })

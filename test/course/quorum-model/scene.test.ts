@@ -1,9 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { lintScenes } from '../../../src/course/lint/lint-markers.ts'
+import { viewPlay } from '../../../src/course/quorum-model/describe.ts'
 import { isGoalReached } from '../../../src/course/quorum-model/goal.ts'
+import { beginPlay, buildMenu, moveInTime, type Play } from '../../../src/course/quorum-model/play.ts'
 import { applyFault, createWorld, playFault } from '../../../src/course/quorum-model/rules.ts'
 import { findScene, sceneLine } from '../../../src/course/quorum-model/scene.ts'
+import { loadMessages } from '../../../src/i18n/locale.ts'
+import { drawFailure } from '../../../src/render/picture/failure.ts'
+import { createPaint } from '../../../src/render/terminal/paint.ts'
 import { key, Window } from '../../tui/window.ts'
 
 describe('a scene', () => {
@@ -11,7 +16,8 @@ describe('a scene', () => {
     expect(findScene('Text\n<!-- scene until=failover: Try it: now. -->\n')).toEqual({
       settings: { nodes: 3, quorum: 2, policy: 'stop', fencing: true },
       until: 'failover',
-      goal: 'Try it: now.'
+      goal: 'Try it: now.',
+      isPlain: false
     })
   })
 
@@ -52,16 +58,33 @@ describe('a scene', () => {
     await window.shows('play the model')
     window.press(key.enter)
     await window.shows('no real cluster, no points', 'Goal: Switch controller1 off', 'Users get answers.')
-    window.press(key.down, key.down, key.enter, key.enter)
+    window.press(key.enter, key.enter)
     await window.shows('controller1 has lost its power', 'Users get NO answer.', 'step 2 of 6')
     window.press(key.right, key.right)
-    await window.shows('controller2 and controller3 have 2 of 3 votes. They wait until controller1 is switched off.')
+    await window.shows('controller2 and controller3 cannot tell whether controller1 is off or only silent.')
     window.press(key.right, key.right)
     await window.shows('Reached: Switch', 'Users get answers.')
     window.press(key.left)
     await window.shows('Goal: Switch', 'step 5 of 6')
     window.press('q')
     await window.shows('play the model')
+    window.press(key.enter)
+    await window.shows('step 5 of 6')
+  })
+
+  it('that is plain names neither votes nor fencing, whatever the learner does', async () => {
+    const language = { locale: 'en', messages: await loadMessages('en') } as const
+    const scene = findScene(readFileSync('labs/01-concepts/lesson.en.md', 'utf8'))!
+    const listNext = (play: Play) =>
+      buildMenu(moveInTime(play, Infinity), language.messages, scene.isPlain)
+        .flatMap((entry) => ('entries' in entry ? entry.entries : entry))
+        .flatMap((entry) => ('play' in entry ? entry.play() : []))
+    for (const play of listNext(beginPlay(scene.settings)).flatMap(listNext).flatMap(listNext))
+      for (const at of play.moments.keys()) {
+        const view = viewPlay({ ...play, at }, scene, language)
+        const rows = drawFailure(view, { columns: 80, rows: 20 }, language.messages, createPaint(false, true))
+        expect(rows.join(' ')).not.toMatch(/BMC|Corosync|Pacemaker|fenc|vote|quorum|policy/i)
+      }
   })
 })
 
@@ -71,7 +94,7 @@ it('the list of keys opens over a scene, and closes to the same step', async () 
   window.press(key.enter, key.enter, key.enter)
   await window.shows('step 2 of')
   window.press('?')
-  await window.waitFor(() => !window.screen.text.includes('step 2 of'))
+  await window.shows('previous or next moment')
   window.press('q')
   await window.shows('step 2 of')
 })

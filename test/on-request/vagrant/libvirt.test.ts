@@ -49,7 +49,7 @@ describe("a learner's way on libvirt", () => {
             .replace('timeout check 3s', 'timeout check 20s')
         await learner.build('haproxy', ['balance', 'follow'], checkLess)
         await learner.run(['exec', 'controller1', '--', 'bash', '-c', makePacemakerPatient])
-        report(await learner.run(['drill', 'measure', 'holder-off']))
+        report(await learner.run(['fault', 'switch-off', 'holder']))
         const [measurement] = await readRecordings(locateHome({ QUORATE_HOME: learner.home }))
         expect(measurement?.timeline.notices.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fenced', 'vip']))
         expect(measurement?.rows.lost).toBe(0)

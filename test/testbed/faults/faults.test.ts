@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { loadMessages } from '../../../src/i18n/locale.ts'
+import { Tally } from '../../../src/checks/outages/tally.ts'
+import { Chronicle, loadLanguages } from '../../../src/testbed/faults/chronicle.ts'
+import { worksAsBefore } from '../../../src/testbed/faults/defects.ts'
 import { findVictim, listFaults, parseFaultOrder } from '../../../src/testbed/faults/menu.ts'
-import { addMoment, describeMoment, type Moment, worksAsBefore } from '../../../src/testbed/faults/moments.ts'
+import { type FaultReport, measureFaultOutage } from '../../../src/testbed/faults/report.ts'
 import { type ClusterState, readClusterState } from '../../../src/testbed/live/cluster-state.ts'
 import { loadSharedCourse } from '../../support/shared-course.ts'
 import { answering, liveStateOf, ofGalera, oneVote, twoVotes } from '../live/clusters.ts'
 
-const en = { locale: 'en', messages: await loadMessages('en') } as const
+const languages = await loadLanguages()
 const course = await loadSharedCourse('labs')
-const faults = listFaults(course, en)
+const faults = listFaults(course)
 
 const stateOf = (...nodes: Parameters<typeof liveStateOf>) =>
   readClusterState(liveStateOf(...nodes), { hasVip: true }) as ClusterState
@@ -21,11 +23,13 @@ const cut = (vip: 'controller1' | 'controller2' | undefined) =>
     controller3: answering('controller3', twoVotes)
   })
 
-const record = (...states: readonly ClusterState[]) =>
-  states.reduce<readonly Moment[]>(
-    (moments, state, at) => addMoment(moments, { at, state }, en),
-    [{ at: 0, state: healthy, action: { title: 'Cut a controller off', victim: 'controller1' } }]
-  )
+const cutOff = { title: { en: 'Cut a controller off', 'zh-CN': '断网' }, victim: 'controller1' } as const
+
+const record = (...states: readonly ClusterState[]) => {
+  const chronicle = new Chronicle(languages)
+  const steps = [chronicle.note(0, healthy, cutOff), ...states.map((state, at) => chronicle.note(1 + at, state))]
+  return { chronicle, texts: steps.flatMap((step) => step?.text.en ?? []) }
+}
 
 describe('the menu of faults', () => {
   it('offers no fault of a service that is not installed', () => {
@@ -34,7 +38,7 @@ describe('the menu of faults', () => {
       controller2: ofGalera('controller2'),
       controller3: ofGalera('controller3')
     })
-    const ids = listFaults(course, en, liveState).map(({ id }) => id)
+    const ids = listFaults(course, liveState).map(({ id }) => id)
     expect(ids).toEqual(expect.arrayContaining(['cut-off', 'hang', 'database-crashes']))
     expect(ids.filter((id) => /broker|keystone|proxy|logins/.test(id))).toEqual([])
   })
@@ -65,25 +69,54 @@ describe('the menu of faults', () => {
     ]))
 })
 
-describe('the moments after a fault', () => {
-  it('say what is new at each step', () => {
-    const moments = record(cut('controller1'), cut(undefined), cut('controller2'))
-    expect(moments.map((_, index) => describeMoment(moments, index, en))).toEqual([
+describe('the steps after a fault', () => {
+  it('say what is new at each step', () =>
+    expect(record(cut('controller1'), cut(undefined), cut('controller2')).texts).toEqual([
       'Fault: Cut a controller off (controller1).',
-      'controller2 and controller3 have 2 of 3 votes in Corosync, which is quorum. controller1 has 1 of 3 votes in Corosync, which is no quorum. controller1 still holds the VIP.',
+      'controller2 and controller3 count 2 of 3 votes in Corosync, which is quorum. controller1 counts 1 of 3 votes in Corosync, which is no quorum. controller1 still holds the VIP.',
       'No controller holds the VIP.',
-      'controller2 holds the VIP. The HAProxy at the VIP sends the writes to controller1.'
-    ])
+      'controller2 holds the VIP.'
+    ]))
+
+  it('do not repeat themselves while the cluster goes to and fro', () => {
+    const states = Array.from({ length: 200 }, (_, at) => (at % 2 === 0 ? cut(undefined) : healthy))
+    expect(record(...states).texts).toHaveLength(3)
   })
 
-  it('do not repeat a state', () => expect(record(healthy, cut(undefined), cut(undefined))).toHaveLength(2))
-
-  it('stay bounded while the cluster keeps changing, and keep the fault', () => {
-    const states = [cut(undefined), healthy]
-    const moments = record(...Array.from({ length: 1200 }, (_, at) => states[at % 2] as ClusterState))
-    expect(moments).toHaveLength(500)
-    expect([moments[0]?.action, moments.at(-1)?.at]).toEqual([expect.anything(), 1199])
+  it('lose a statement in the present as soon as it is no longer true', () => {
+    const { chronicle } = record(cut('controller1'))
+    expect(chronicle.describePresent(5, cut(undefined)).text.en).not.toContain('still holds')
   })
+})
+
+describe('the outage of a fault', () => {
+  const tally = new Tally(0, ['row'])
+  // The requests fail for 3 s after the first fault, and for 5 s after the second fault.
+  for (let second = 0; second < 30; second += 1) {
+    const hasFailed = (second >= 2 && second < 5) || (second >= 21 && second < 26)
+    tally.add({
+      entry: 'operation',
+      name: 'row',
+      at: second * 1000,
+      ms: 1,
+      period: 1000,
+      result: hasFailed ? 'failed' : 'answered'
+    })
+  }
+  const stepAt = (at: number, users: 'served' | 'unserved' = 'served') =>
+    ({ at, action: 'fault', picture: { ...healthy.picture, users }, text: cutOff.title }) as const
+  const report: FaultReport = {
+    steps: [stepAt(1000), stepAt(20_000)],
+    present: stepAt(30_000),
+    state: healthy,
+    timeline: tally.timeline
+  }
+
+  it('has nothing of the other faults', () =>
+    expect([999, 4000, 22_000].map((at) => measureFaultOutage(report, at))).toEqual([3000, 3000, 5000]))
+
+  it('includes the wait for a request that is still open', () =>
+    expect(measureFaultOutage({ ...report, present: stepAt(31_500, 'unserved') }, 31_500)).toBe(6500))
 })
 
 describe('a cluster works as before', () => {

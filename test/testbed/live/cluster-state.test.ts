@@ -3,15 +3,16 @@ import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../../src/base/topology.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import { drawPicture } from '../../../src/render/picture/picture.ts'
-import { listNodes } from '../../../src/render/picture/state.ts'
 import { measureWidth } from '../../../src/render/terminal/cells.ts'
 import { createPaint } from '../../../src/render/terminal/paint.ts'
 import type { LiveEvent } from '../../../src/testbed/live/change.ts'
 import { type KnownState, listHolders, readClusterState } from '../../../src/testbed/live/cluster-state.ts'
-import { describeState } from '../../../src/testbed/live/cluster-words.ts'
+import { describeState, listStatements } from '../../../src/testbed/live/cluster-words.ts'
 import { listEventsBetween } from '../../../src/testbed/live/live-events.ts'
 import { keepEarlierAnswers, type LiveNode, type LiveState, noLiveState } from '../../../src/testbed/live/live-state.ts'
+import { receiveSample } from '../../../src/testbed/live/receive.ts'
 import { balancerText, clusterText, sampleFor } from '../../probes/live/recorded.ts'
+import { listViolations } from '../../render/picture/invariants.ts'
 import { answering, failedFencing, liveStateOf, now, ofGalera, oneVote, silent, twoVotes } from './clusters.ts'
 
 const en = { locale: 'en', messages: await loadMessages('en') } as const
@@ -22,15 +23,16 @@ const stateOf = (liveState: LiveState, known?: KnownState) => {
   if (state === undefined) throw new Error('there is no picture')
   return state
 }
-const sentenceOf = (liveState: LiveState, known?: KnownState) => describeState(stateOf(liveState, known), en)
-const sidesOf = (liveState: LiveState) =>
-  stateOf(liveState).picture.sides.map(({ nodes, votes, hasQuorum }) => [
-    nodes.map(({ number }) => number),
-    votes,
-    hasQuorum
-  ])
+const sentenceOf = (liveState: LiveState, known?: KnownState) => describeState(stateOf(liveState, known), en).text
+const votesOf = (liveState: LiveState) =>
+  stateOf(liveState).picture.nodes.map(({ vote }) => vote && `${vote.votes}/${vote.expected} ${vote.verdict}`)
 const drawn = (liveState: LiveState, known?: KnownState, spoken = false) =>
-  drawPicture(stateOf(liveState, known).picture, en.messages, createPaint(false, false, { spoken })).join('\n')
+  drawPicture(
+    stateOf(liveState, known).picture,
+    { columns: 120 },
+    en.messages,
+    createPaint(false, false, { spoken })
+  ).join('\n')
 
 const majority = (parts = {}, vip = false) => ({
   controller2: answering('controller2', { ...twoVotes, ...parts }, { vip }),
@@ -49,23 +51,59 @@ const bmcEvent = (at: number): LiveEvent => ({
 })
 
 describe('the picture of a real cluster', () => {
-  it('has one side, the holder of the VIP and the writer while all is well', () => {
-    expect(drawn(liveStateOf())).toBe(
-      [
-        '+--------+ +--------+ +--------+',
-        '|   c1   |=|   c2   |=|   c3   |',
-        '|  runs  | |  runs  | |  runs  |',
-        '|[ VIP ] | |        | |        |',
-        '|[writes]| |DB ready| |DB ready|',
-        '+--------+ +--------+ +--------+',
-        '           3/3 votes            ',
-        '             quorum             '
-      ].join('\n')
-    )
+  it('has one side, the holder of the VIP, the writer and all services while all is well', () => {
+    const services = { pacemaker: 'runs', galera: 'runs', rabbitmq: 'runs', memcached: 'runs' }
+    expect(stateOf(liveStateOf()).picture).toMatchObject({
+      sides: [[1, 2, 3]],
+      vip: 'held',
+      nodes: [{ holdsVip: true, services: { ...services, galera: 'writes' } }, { services }, { services }]
+    })
   })
 
-  it('tells a screen reader which database gets the writes', () =>
-    expect(drawn(liveStateOf(), {}, true)).toContain('controller1 runs, holds the VIP. Its database gets the writes.'))
+  it("lists Pacemaker's resources, but neither the VIP nor the fence devices", () => {
+    const names = stateOf(liveStateOf()).picture.nodes.flatMap(({ resources = [] }) => resources)
+    expect(names).toContain('volume')
+    expect(names.filter((name) => /vip|fence/.test(name))).toEqual([])
+  })
+
+  it('never calls one vote of three quorum, although Corosync prints that for a moment', () => {
+    const { text } = oneVote['corosync.quorum']
+    const inChange = { 'corosync.quorum': { text: text.replace(/(Quorate: +)No/, '$1Yes') } }
+    expect(votesOf(liveStateOf({ controller3: answering('controller3', inChange) }))[2]).toBe('1/3 behind')
+  })
+
+  it('has the votes that a cluster of two expects', () => {
+    const text = twoVotes['corosync.quorum'].text.replace(/(Expected votes: +)3/, '$12')
+    const liveState = liveStateOf({
+      ...majority({ 'corosync.quorum': { text } }),
+      controller1: answering('controller1', {}, { without: ['corosync', 'pacemakerd', 'pacemaker-based'] })
+    })
+    expect(votesOf(liveState)).toEqual([undefined, '2/2 quorum', '2/2 quorum'])
+  })
+
+  it('shows members that still count a lost controller as unaware', () =>
+    expect(votesOf(liveStateOf({ controller1: silent('controller1', 'stopped') }))).toEqual([
+      undefined,
+      '3/3 behind',
+      '3/3 behind'
+    ]))
+
+  it('does not say that users get answers while no controller holds the VIP', () => {
+    const liveState = liveStateOf({ controller1: answering('controller1', {}, { vip: false }) })
+    expect(stateOf(liveState, { hasVip: true, areUsersServed: true }).picture).toMatchObject({
+      users: 'unknown',
+      vip: 'unknown'
+    })
+  })
+
+  it('shows a controller that has just booted as joining, and as cut off only after a minute alone', () => {
+    const sample = sampleFor('controller1', oneVote, { vip: false, bootedAt: 3_800_000, startedAt: 3_800_100 })
+    const arrival = { asked: now, now, isOverloaded: false, askedAt: new Map([['corosync.quorum', now]]) }
+    const controller1 = receiveSample('controller1', silent('controller1', 'running'), sample, arrival)
+    const pictureAt = (at: number) => stateOf({ ...liveStateOf({ controller1, ...majority() }), at }).picture
+    expect(pictureAt(now + 1000)).toMatchObject({ sides: [[2, 3]], nodes: [{ state: 'joining' }, {}, {}] })
+    expect(pictureAt(now + 61_000).sides).toEqual([[1], [2, 3]])
+  })
 
   it('takes the writer from the HAProxy of the holder', () => {
     const failedOver = { 'haproxy.servers': { text: balancerText('state.db-active-stopped') } }
@@ -96,12 +134,9 @@ describe('the picture of a real cluster', () => {
       controller2: ofGalera('controller2', 'node3-stopped.controller1'),
       controller3: ofGalera('controller3', 'partition-minority.controller3')
     })
-    expect(sidesOf(liveState)).toEqual([
-      [[1, 2], 2, true],
-      [[3], 1, false]
-    ])
+    expect(stateOf(liveState).picture.sides).toEqual([[1, 2], [3]])
     expect(sentenceOf(liveState)).toBe(
-      'controller1 and controller2 have 2 of 3 votes in Galera, which is quorum. controller3 has 1 of 3 votes in Galera, which is no quorum.'
+      'controller1 and controller2 count 2 members in Galera, which is quorum. controller3 counts 1 member in Galera, which is no quorum.'
     )
   })
 
@@ -117,9 +152,12 @@ describe('the picture of a real cluster', () => {
   it('says that the majority waits until the lost controller is switched off', () => {
     const liveState = liveStateOf({ controller1: answering('controller1', oneVote), ...majority(pendingFencing) })
     expect(sentenceOf(liveState)).toMatch(
-      /^controller2 and controller3 have 2 of 3 votes. They wait until controller1 is switched off./
+      /^controller2 and controller3 count 2 of 3 votes. They wait until a BMC confirms that controller1 is off./
     )
-    expect(drawn(liveState)).toContain('|FENCING | X |  runs  |')
+    expect(describeState(stateOf(liveState), en).evidence).toMatchObject({
+      node: 2,
+      line: expect.stringContaining('UNCLEAN')
+    })
   })
 
   it('says why nothing moves after a failed fencing', () =>
@@ -129,7 +167,7 @@ describe('the picture of a real cluster', () => {
 
   it('shows two holders of the VIP, also if one of them hangs', () => {
     for (const controller1 of [answering('controller1', oneVote), silent('controller1', 'frozen')])
-      expect(drawn(liveStateOf({ controller1, ...majority({}, true) }))).toContain('TWO CONTROLLERS HOLD THE VIP')
+      expect(drawn(liveStateOf({ controller1, ...majority({}, true) }))).toContain('2 CONTROLLERS HOLD THE VIP')
   })
 
   it('shows a second holder only once the first holder has confirmed the VIP since', () => {
@@ -175,7 +213,7 @@ describe('the picture of a real cluster', () => {
       /^On controller2, RabbitMQ hangs/
     ))
 
-  it('fits a narrow pane, and has each controller once, in any mixture of answers', () => {
+  it('fits a narrow pane, and keeps the invariants, in any mixture of answers', () => {
     const choicesOf = (node: (typeof nodeNames)[number]) =>
       fc.constantFrom(
         answering(node),
@@ -196,14 +234,12 @@ describe('the picture of a real cluster', () => {
     return fc.assert(
       fc.property(nodes, fc.constantFrom(en, zh), (chosen, language) => {
         const state = stateOf(liveStateOf(chosen), { votingSystem: 'corosync' })
-        expect(
-          listNodes(state.picture)
-            .map(({ number }) => number)
-            .toSorted()
-        ).toEqual([1, 2, 3])
-        for (const row of drawPicture(state.picture, language.messages, createPaint(false, true)))
+        const sentences = listStatements(state, en).map(({ text }) => text)
+        const truth = { votes: { needed: 2, expected: 3 }, mayBeCut: true }
+        expect(listViolations(state.picture, sentences.join(' '), truth)).toEqual([])
+        for (const row of drawPicture(state.picture, { columns: 37 }, language.messages, createPaint(false, true)))
           expect(measureWidth(row)).toBeLessThanOrEqual(37)
-        expect(describeState(state, language)).not.toMatch(/^$|undefined/)
+        expect(describeState(state, language).text).not.toMatch(/^$|undefined/)
       })
     )
   })

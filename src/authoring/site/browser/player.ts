@@ -1,6 +1,6 @@
 // This module lets the reader play a scene, with the same model and the same menu as the terminal.
 
-import { describeMoment, toPicture } from '../../../course/quorum-model/describe.ts'
+import { viewPlay } from '../../../course/quorum-model/describe.ts'
 import { isGoalReached, type Scene } from '../../../course/quorum-model/goal.ts'
 import {
   beginPlay,
@@ -11,7 +11,7 @@ import {
 } from '../../../course/quorum-model/play.ts'
 import type { Language } from '../../../i18n/messages.ts'
 import { html, type Markup } from '../../../render/html/markup.ts'
-import { renderPicture } from '../scene.ts'
+import { renderStep } from '../scene.ts'
 
 /** @param opened the index of the entry whose list shows */
 const renderMenu = (menu: readonly MenuEntry[], opened: number | undefined): readonly Markup[] =>
@@ -34,8 +34,10 @@ export const playScene = (element: HTMLElement, language: Language): void => {
     const part = find(selector)
     if (part !== null) part.innerHTML = content.text
   }
-  const renderStep = (by: number, label: string): Markup =>
-    html`<button data-by="${by}"${play.moments[play.at + by] ? undefined : html` disabled`}>${label}</button>`
+  // A disabled button would lose the keyboard's focus.
+  const renderTimeButton = (by: number, label: string): Markup =>
+    html`<button data-by="${by}" aria-disabled="${String(play.moments[play.at + by] === undefined)}">${label}</button>`
+  const buildPresentMenu = (): readonly MenuEntry[] => buildMenu(play, messages, scene.isPlain)
   const draw = (): void => {
     const moment = getPresentMoment(play)
     const isReached = isGoalReached(scene, moment.world)
@@ -43,27 +45,33 @@ export const playScene = (element: HTMLElement, language: Language): void => {
       '.goal',
       isReached ? html`<span class="good">✔ ${words.reached(scene.goal)}</span>` : html`${words.goal(scene.goal)}`
     )
-    show('.picture', renderPicture(toPicture(moment.world), messages))
-    show('.sentence', html`${describeMoment(moment, language)}`)
+    for (const [name, part] of Object.entries(renderStep(viewPlay(play, scene, language), messages)))
+      show(`.${name}`, part)
     show(
-      '.controls',
-      html`<div class="time">${renderStep(-1, messages.site.scene.back)}${words.moment(play.at + 1, play.moments.length)}${renderStep(1, messages.site.scene.on)}</div>
-<div class="menu">${renderMenu(buildMenu(play, messages), opened)}</div>`
+      '.time',
+      html`${renderTimeButton(-1, messages.site.scene.back)}${words.moment(play.at + 1, play.moments.length)}${renderTimeButton(1, messages.site.scene.on)}`
     )
+    show('.menu', html`${renderMenu(buildPresentMenu(), opened)}`)
   }
   element.onclick = ({ target }) => {
     if (!(target instanceof HTMLButtonElement)) return
     const { by = 0, entry, inner } = target.dataset
-    const outer = buildMenu(play, messages)[Number(entry)]
+    const outer = buildPresentMenu()[Number(entry)]
     const chosen = outer && inner && 'entries' in outer ? outer.entries[Number(inner)] : outer
     const isList = chosen !== undefined && 'entries' in chosen
     opened = isList && opened !== Number(entry) ? Number(entry) : undefined
     if (!isList) play = chosen?.play() ?? moveInTime(play, Number(by))
     draw()
     // Drawing has replaced the pressed button, and a keyboard needs the focus. After a fault, time goes on next.
-    const next = isList ? null : find(`[data-by="${by || 1}"]:enabled`)
-    ;(next ?? find(`[data-entry="${entry ?? 0}"]`))?.focus({ preventScroll: true })
-    if (!isList) find('.picture')?.scrollIntoView({ block: 'nearest' })
+    find(isList ? `[data-entry="${entry}"]` : `[data-by="${by || 1}"]`)?.focus({ preventScroll: true })
+    if (chosen !== undefined && !isList) element.scrollIntoView({ block: 'start' })
+  }
+  element.onkeydown = ({ key }) => {
+    if (key !== 'Escape' || opened === undefined) return
+    const entry = opened
+    opened = undefined
+    draw()
+    find(`[data-entry="${entry}"]`)?.focus()
   }
   draw()
 }

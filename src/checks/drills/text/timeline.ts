@@ -3,6 +3,7 @@ import { fitExactly, measureWidth } from '../../../render/terminal/cells.ts'
 import type { Paint, Tone } from '../../../render/terminal/paint.ts'
 import { noticeSources } from '../../outages/log.ts'
 import { findLastEnd, getSign, type Sign } from '../../outages/outage.ts'
+import { findFirstSecond } from '../../outages/requests.ts'
 import type { Timeline } from '../../outages/timeline.ts'
 
 /** A sheet has the room and the language for a text about a drill. */
@@ -93,11 +94,6 @@ const blockOf = (
   ]
 }
 
-/** This many seconds before the fault are shown. */
-const lead = 3
-
-const firstSecond = ({ marks }: Timeline): number => Math.max(0, Math.floor((marks.fault ?? 0) / 1000) - lead)
-
 /** Lays out the last seconds before `until` in at most `most` rows. The lanes of systems are dropped first. */
 export const layOutLatest = (
   timeline: Timeline,
@@ -105,8 +101,8 @@ export const layOutLatest = (
   sheet: Sheet,
   most = Number.POSITIVE_INFINITY
 ): readonly string[] => {
-  const to = Math.max(firstSecond(timeline), Math.ceil(until / 1000))
-  const from = Math.max(firstSecond(timeline), to - (sheet.columns - labelWidth(sheet.messages)))
+  const to = Math.max(findFirstSecond(timeline), Math.ceil(until / 1000))
+  const from = Math.max(findFirstSecond(timeline), to - (sheet.columns - labelWidth(sheet.messages)))
   const lanes = [...lanesOf(timeline, sheet.messages)]
   const last = timeline.commands.length === 0 ? 0 : 1
   const systems = lanes.splice(timeline.tracks.length, lanes.length - timeline.tracks.length - last)
@@ -124,7 +120,7 @@ export const layOutTimeline = (timeline: Timeline, sheet: Sheet): readonly strin
   const rows: string[] = []
   let before = ''
   let skipped = 0
-  for (let from = firstSecond(timeline); from < end; from += width) {
+  for (let from = findFirstSecond(timeline); from < end; from += width) {
     const to = Math.min(end, from + width)
     const kinds = lanes.map((lane) => [...new Set(signsOf(lane, from, to))].sort().join(''))
     const isQuiet = kinds.slice(timeline.tracks.length).every((signs) => signs === '.')

@@ -31,7 +31,12 @@ export const showReview = async (
   else {
     const notes = recording.notes === undefined ? [messages.drill.review.notesCommand] : []
     context.print(
-      [paint('strong', review.drill.title[locale]), ...layOutDrillReview(review, context, context), ...notes].join('\n')
+      [
+        paint('strong', review.drill.title[locale]),
+        ...layOutDrillReview(review, context, context),
+        ...notes,
+        messages.drill.replay.hint(recording.run)
+      ].join('\n')
     )
   }
   return review.score

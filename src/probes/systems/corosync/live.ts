@@ -8,7 +8,12 @@ import { readLinks, readQuorum } from './runtime.ts'
 
 const readVotes = (section: SectionOutput) => {
   const found = readQuorum(section)
-  return found && { quorate: found.quorate, votes: found.votes, expected: found.expectedVotes }
+  if (found === undefined) return undefined
+  const { quorate, votes, expectedVotes: expected, quorum: needed } = found
+  const [, ring = '0'] = /^Ring ID: +\w{1,10}[./]([\da-f]{1,12})$/m.exec(section.output) ?? []
+  // A quorum device has the id 0.
+  const members = section.output.match(/^ +[1-9]\d* +\d+ /gm)?.length ?? 1
+  return { quorate, votes, expected, needed, members, ring: Number.parseInt(ring, 16) }
 }
 
 /** Counts the connected nodes of each link. */
@@ -41,8 +46,13 @@ export const corosyncLive = defineLive({
       ? good(votes)
       : warning({ key: 'brokenLink', link, count: `${broken.reached}/${broken.of}` })
   },
-  picture: ({ quorum }) =>
-    quorum && { vote: { votes: quorum.votes, hasQuorum: quorum.quorate }, isSetUp: quorum.expected > 1 },
+  picture: ({ quorum }) => {
+    if (quorum === undefined) return undefined
+    const { quorate, needed, ...count } = quorum
+    // With `auto_tie_breaker`, exactly half of the votes can be quorum.
+    const isContradictory = quorate && count.votes < needed && 2 * count.votes < count.expected
+    return { count: { ...count, hasQuorum: isContradictory ? undefined : quorate }, isSetUp: count.expected > 1 }
+  },
   changes: (before, after) => {
     const changes: PhraseOf<typeof en>[] = []
     const [was, is] = [before.quorum, after.quorum]

@@ -57,14 +57,13 @@ export const galeraLive = defineLive({
     const text = `${size} ${state ?? status}`
     return size >= nodeNames.length && state === 'Synced' && found.ready ? good(text) : warning(text)
   },
-  picture: ({ status: found }) =>
-    found?.answer === 'answered' && found.replicates
-      ? {
-          vote: { votes: found.size || 1, hasQuorum: found.status === 'Primary' },
-          isSetUp: true,
-          servesClients: found.ready
-        }
-      : undefined,
+  picture: ({ status: found }) => {
+    if (found?.answer !== 'answered') return { state: 'notReady' }
+    if (!found.replicates) return undefined
+    const [members, hasQuorum] = [found.size || 1, found.status === 'Primary']
+    const state = found.ready ? 'runs' : found.status === 'non-Primary' ? 'nonPrimary' : 'notReady'
+    return { count: { votes: members, members, hasQuorum }, isSetUp: true, state }
+  },
   changes: ({ status: was }, { status: is }) => {
     if (was?.answer !== 'answered' || is?.answer !== 'answered') return []
     const changes: PhraseOf<typeof en>[] = []

@@ -45,7 +45,11 @@ export const haproxyLive = defineLive({
     if (up === servers.length) return { tone: 'good', text }
     return { tone: servers.some(({ serving }) => serving) ? 'warning' : 'bad', text }
   },
-  picture: ({ servers = [] }) => ({ writers: servers.flatMap(({ serving, database }) => (serving && database) || []) }),
+  picture: ({ servers = [] }) => ({
+    writers: servers.flatMap(({ name, serving, database }) =>
+      serving && database ? { node: database, line: `${name.replace('/', ',')},UP` } : []
+    )
+  }),
   changes: ({ servers: before = [] }, { servers: after = [] }) => {
     const wasUp = new Map(before.map(({ name, up }) => [name, up]))
     return after.flatMap(({ name, up }) =>

@@ -26,6 +26,8 @@ interface Resource {
   readonly failedOn: readonly string[]
   /** After a failed start, Pacemaker no longer starts the resource on these members. */
   readonly startFailedOn: readonly string[]
+  /** The picture draws the VIP and the fencing in its own way. */
+  readonly isAddressOrFence: boolean
   /** A `wanted` resource should run somewhere and does not, or not yet. */
   readonly state: 'started' | 'wanted' | 'disabled' | 'failed'
 }
@@ -43,7 +45,9 @@ const resourceOf = (name: string, copies: readonly RunningResource[], starts: re
   }
   const unpromotedOn = membersOf(copies.filter(({ unpromoted }) => unpromoted))
   const startFailedOn = starts.flatMap(({ resource, node }) => (resource === name ? cleanName(node) : []))
-  return { name: cleanName(name), nodes, unpromotedOn, failedOn: membersOf(broken), startFailedOn, state: state() }
+  const isAddressOrFence = copies.some(({ agent }) => /^stonith:|:IPaddr2?$/.test(agent))
+  const failedOn = membersOf(broken)
+  return { name: cleanName(name), nodes, unpromotedOn, failedOn, startFailedOn, isAddressOrFence, state: state() }
 }
 
 /** Joins the copies of a resource. The members of a group stay separate, as in the configuration. */
@@ -157,13 +161,19 @@ export const pacemakerLive = defineLive({
   answers: ({ cluster }) => cluster?.kind === 'member',
   cell: ({ cluster }, node) =>
     cluster?.kind === 'member' ? memberCell(cluster, node) : bad({ key: 'member', state: 'apart' }),
-  picture: ({ cluster }) => {
-    if (cluster?.kind !== 'member') return undefined
-    const { members, quorate, hasFencing, lastFencing } = cluster
-    const awaitedFencing = members.flatMap(({ name, state }) =>
-      state === 'unclean' && quorate && hasFencing ? name : []
-    )
-    return { isSetUp: members.length > 1, awaitedFencing, lastFencing }
+  picture: ({ cluster }, node) => {
+    if (cluster?.kind !== 'member') return { state: 'starts' }
+    const { members, quorate, hasFencing, lastFencing, resources } = cluster
+    const listMembers = (wanted: MemberState): readonly string[] =>
+      members.flatMap(({ name, state }) => (state === wanted ? name : []))
+    return {
+      isSetUp: members.length > 1,
+      state: listMembers('standby').includes(node) ? 'standby' : 'runs',
+      awaitedFencing: quorate && hasFencing ? listMembers('unclean') : [],
+      offline: listMembers('offline'),
+      lastFencing,
+      resources: resources.filter(({ isAddressOrFence }) => !isAddressOrFence)
+    }
   },
   cluster: {
     query: 'cluster',

@@ -22,6 +22,8 @@ const read = (section: SectionOutput) => {
   } as const
 }
 
+const pictureStates = { running: 'runs', booting: 'starts', paused: 'paused', stopped: 'down' } as const
+
 export const rabbitmqLive = defineLive({
   words: { en, 'zh-CN': zhCN },
   row: 4,
@@ -41,6 +43,7 @@ export const rabbitmqLive = defineLive({
     if (alarms.length > 0) return bad({ key: 'alarm', count })
     return running.length >= nodeNames.length && running.length === members.length ? good(count) : warning(count)
   },
+  picture: ({ broker }) => ({ state: broker?.kind === 'answers' ? pictureStates[broker.state] : 'notReady' }),
   changes: ({ broker: was }, { broker: is }) => {
     if (was?.kind !== 'answers' || is?.kind !== 'answers') return []
     const changes: PhraseOf<typeof en>[] = []

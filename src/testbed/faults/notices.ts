@@ -1,13 +1,11 @@
 import { stripControl } from '../../base/text/control.ts'
 import { type LogEntry, limitText, noticeSources } from '../../checks/outages/log.ts'
-import { loadMessages } from '../../i18n/locale.ts'
 import type { Language } from '../../i18n/messages.ts'
-import type { Testbed } from '../../progress/store/testbed.ts'
 import type { Log } from '../client/operation.ts'
-import { getServicePaths } from '../host-services/paths.ts'
 import type { Change, LiveEvent } from '../live/change.ts'
 import { describeLiveEvent } from '../live/event-words.ts'
-import { LiveCluster } from '../live/live.ts'
+import type { LiveState } from '../live/live-state.ts'
+import type { Languages } from './chronicle.ts'
 
 type Notice = Extract<LogEntry, { entry: 'notice' }>
 
@@ -36,33 +34,20 @@ const placeOf = (change: Change): Pick<Notice, 'source' | 'kind'> | undefined =>
   }
 }
 
-/** Logs the events of the live view until the signal aborts. */
-export const logNotices = async (
-  { home, controllers, manifest }: Testbed,
-  log: Log,
-  signal: AbortSignal
-): Promise<void> => {
-  const en: Language = { locale: 'en', messages: await loadMessages('en') }
-  const zh: Language = { locale: 'zh-CN', messages: await loadMessages('zh-CN') }
+/** Makes a function that logs each event of the live view once. */
+export const createNoticeLog = (log: Log, languages: Languages): ((liveState: LiveState) => void) => {
   const textOf = (event: LiveEvent, language: Language): string =>
     limitText(stripControl(describeLiveEvent(event, language, String)))
-  const live = new LiveCluster({
-    controllers,
-    slowness: manifest.slowness,
-    fencing: getServicePaths(home).fencing,
-    pager: home.pager
-  })
   const seen = new Set<string>()
-  live.subscribe(() => {
-    for (const event of live.getState().events) {
+  return ({ events }) => {
+    for (const event of events) {
       // An event gains controllers as they report the same change.
       const key = JSON.stringify([event.at, event.change])
       const place = placeOf(event.change)
       if (place === undefined || seen.has(key)) continue
       seen.add(key)
-      log({ entry: 'notice', at: event.at, ...place, text: { en: textOf(event, en), 'zh-CN': textOf(event, zh) } })
+      const text = { en: textOf(event, languages.en), 'zh-CN': textOf(event, languages['zh-CN']) }
+      log({ entry: 'notice', at: event.at, ...place, text })
     }
-  })
-  live.setShown(true)
-  await live.run(signal)
+  }
 }
