@@ -91,7 +91,7 @@ describe('a challenge on real controllers', () => {
     await build('size')
     const { stdout } = await quorate(['check'])
     expect(stdout).toMatch(
-      /the task size in memcached: passed on.*A remark.*-t 3.*beside the reference.* same +-m \d+/s
+      /the task size in memcached: passed on.*A remark.*-t 3.*beside the reference.*2 settings are the same/s
     )
   })
 

@@ -3,12 +3,14 @@ import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
 import { listFactChecks } from '../../src/course/course.ts'
 import { listChallengeRuns } from '../../src/progress/journal/challenges.ts'
 import { appendJournal, readJournal } from '../../src/progress/journal/journal.ts'
+import { createManifest, writeManifest } from '../../src/progress/store/manifest.ts'
 import { readPlaces } from '../../src/progress/store/places.ts'
 import { addToReview } from '../../src/progress/store/reviews.ts'
 import { requireCourseLab } from '../../src/progress/study/study.ts'
 import type { ChallengePlan } from '../../src/testbed/challenge/plan.ts'
 import { enterChallenge, help, passed, scored } from '../progress/journal/challenge-runs.ts'
 import { loadSharedCourse } from '../support/shared-course.ts'
+import { liveStateOf } from '../testbed/live/clusters.ts'
 import { key, Window } from './window.ts'
 
 const lab = requireCourseLab(await loadSharedCourse('labs'), 'memcached')
@@ -141,6 +143,24 @@ it('a repair shows neither its checks nor the live view, and afterwards its revi
   await window.shows('Enter: go on', 'Your settings beside the reference')
   window.press(key.enter)
   expect(await window.exited).toMatchObject({ target: 'follow' })
+})
+
+it('a pass is announced beside the notice of an overloaded machine', async () => {
+  const window = await openWithFailure('build')
+  await window.shows('✔ Install memcached')
+  window.machines.live.become({ ...liveStateOf(), isOverloaded: true })
+  await window.shows('overloaded')
+  window.machines.outcomes = allPass
+  await appendJournal(window.home, passed)
+  await window.shows('passed on', 'Press w for the review')
+})
+
+it('the list of labs shows a switch that another command makes', async () => {
+  const prepare = async (home: Window['home']) => {
+    const parked = [{ id: 'course', snapshots: [] }]
+    await writeManifest(home, { ...createManifest('lxd', '10.77'), workspace: 'lab/power', parked, returnTo: 'course' })
+  }
+  await (await Window.open({ course: 'shipped', prepare })).shows('switching from the course to the lab power')
 })
 
 it('the lesson counts once, and its page is not kept as the place of the homework', async () => {

@@ -6,7 +6,9 @@ import type { Home } from '../../src/progress/store/home.ts'
 import { acquireLock } from '../../src/progress/store/lock.ts'
 import { appendLog } from '../../src/testbed/drills/log-file.ts'
 import { findRecording, isOfDrill, writeRecording } from '../../src/testbed/drills/recordings.ts'
+import { readClusterState } from '../../src/testbed/live/cluster-state.ts'
 import { recorded, requests } from '../checks/drills/recorded.ts'
+import { liveStateOf } from '../testbed/live/clusters.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 /** The files of a running drill. This process stands for its recorder. */
@@ -124,6 +126,28 @@ describe('drills in the UI', () => {
     window.press('n', 'I restarted, quickly.', key.enter)
     await window.shows('Your notes', 'I restarted, quickly.', 'PgUp')
     expect((await findRecording(window.home, undefined, isOfDrill)).notes).toBe('I restarted, quickly.')
+  })
+
+  it('show the picture of the cluster only in the replay of their review', async () => {
+    const step = { picture: readClusterState(liveStateOf())!.picture, text: { en: 'The cause.', 'zh-CN': '原因。' } }
+    const window = await atDrills({
+      prepare: (home) => running(home).then(() => appendLog(home, [{ entry: 'step', at: 4000, ...step }]))
+    })
+    window.drills.end = async ({ onJudged }) => {
+      const recording = recorded('shallow-check.restart-haproxy', { end: 'given-up' })
+      await writeRecording(window.home, recording, [{ at: 0, ...step }])
+      onJudged?.(recording)
+      await removeFile(window.home.drill)
+      return recording
+    }
+    await window.shows('Outage so far')
+    expect(window.screen.text).not.toMatch(/The cause|votes/)
+    window.press('x', key.enter)
+    await window.shows('Given up.', 'F replay')
+    window.press('F')
+    await window.shows('The cause.', '3/3 votes', 'requests', 'step 1 of')
+    window.press('q')
+    await window.shows('Given up.')
   })
 
   it('notice a drill that has ended elsewhere', async () => {

@@ -152,7 +152,9 @@ const show = async (context: CliContext): Promise<void> => {
       }))
     context.printJson({ challenge: run ? summarizeRun(run) : null, challenges })
   } else if (run)
-    context.print(`${words.state({ ...run, result: describeResult(run, context) })}\n${words.next(run.lab)}`)
+    context.print(
+      `${words.state({ ...run, result: describeResult(run, context) })}\n${run.passedAt ? words.howToEnd : words.next(run.lab)}`
+    )
   else if (labs.length === 0) context.print(words.none)
   else {
     const parts = listOwnParts(listWholeCourse(study)).filter(

@@ -31,6 +31,6 @@ export const formatComplaints = (complaints: readonly Complaint[], { locale, mes
   complaints
     .map(
       ({ complaint, command }) =>
-        `${complaint[locale].trim()}\n\n${messages.challenge.complaint.howToSee}\n\n\`\`\`sh\n${command}\n\`\`\`\n`
+        `${complaint[locale].trim()}\n\n${messages.challenge.complaint.howToSee}\n\n\`\`\`sh controller1\n${command}\n\`\`\`\n`
     )
     .join('\n')

@@ -130,8 +130,8 @@ export const challenge = {
   inUi: {
     sheet: 'Sheet',
     result: 'Result',
-    aside: (p: { kind: NamedChallenge['kind']; help: number }) =>
-      `${kinds[p.kind]} challenge${p.help === 0 ? '' : `, help used ${times(p.help)}`}`,
+    aside: (p: { kind: NamedChallenge['kind']; help: number; passedAt?: string | undefined }) =>
+      `${kinds[p.kind]} challenge${p.passedAt ? ', passed' : ''}${p.help === 0 ? '' : `, help used ${times(p.help)}`}`,
     concealed: 'Press h for help with this check.',
     noHelp: 'An exam does not show what was found.',
     nothingToTell: 'No check has a cause to show now. L opens the lesson.',

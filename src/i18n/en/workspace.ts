@@ -18,6 +18,8 @@ export const workspace = {
     `${p.kind === 'lab' ? 'its own workspace' : name(p)} is ${p.isOpen ? 'open' : p.kind === 'challenge' ? 'paused' : 'saved'}`,
   inUi: (p: { open: NamedWorkspace; others: readonly NamedWorkspace[] }) =>
     `Open: ${name(p.open)}. Saved: ${p.others.map(name).join(', ')}. ${p.open.kind === 'exam' ? 'E ends the exam.' : 'Enter, B or P on a lab switches.'}`,
+  switchingInUi: (p: { from: NamedWorkspace; to: NamedWorkspace }) =>
+    `Another command is switching from ${name(p.from)} to ${name(p.to)}. If it was stopped, the next command switches back.`,
   afterExam: 'after the exam',
   buildQuestion: (lab: string) =>
     `The lab ${lab} has a workspace of its own, and building it can take some minutes.\nYour present work is saved, and comes back when you open one of its labs. Build it?`,

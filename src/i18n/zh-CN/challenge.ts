@@ -110,8 +110,8 @@ export const challenge = {
   inUi: {
     sheet: '任务单',
     result: '结果',
-    aside: (p: { kind: NamedChallenge['kind']; help: number }) =>
-      `${kinds[p.kind]}挑战${p.help === 0 ? '' : `，已求助 ${p.help} 次`}`,
+    aside: (p: { kind: NamedChallenge['kind']; help: number; passedAt?: string | undefined }) =>
+      `${kinds[p.kind]}挑战${p.passedAt ? '，已通过' : ''}${p.help === 0 ? '' : `，已求助 ${p.help} 次`}`,
     concealed: '按 h 获得这项检查的帮助。',
     noHelp: '考试中不显示检查发现了什么。',
     nothingToTell: '现在没有哪项检查有原因可以显示。按 L 打开讲义。',

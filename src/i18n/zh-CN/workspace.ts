@@ -16,6 +16,8 @@ export const workspace: Messages['workspace'] = {
     `${p.kind === 'lab' ? '独立工作区' : name(p)}：${p.isOpen ? '已打开' : p.kind === 'challenge' ? '已暂停' : '已保存'}`,
   inUi: (p) =>
     `当前：${name(p.open)}。已保存：${p.others.map(name).join('、')}。${p.open.kind === 'exam' ? '按 E 结束考试。' : '在实验上按 Enter、B 或 P 即可切换。'}`,
+  switchingInUi: (p: { from: NamedWorkspace; to: NamedWorkspace }) =>
+    `另一条命令正在切换工作区，从“${name(p.from)}”切换到“${name(p.to)}”。如果那条命令已被中断，下一条命令会切换回来。`,
   afterExam: '考试结束后开放',
   buildQuestion: (lab) =>
     `实验 ${lab} 有独立的工作区，搭建它可能需要几分钟。\n当前的进度会先保存，再次打开其中的实验时就会恢复。现在搭建吗？`,

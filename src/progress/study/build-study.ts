@@ -47,6 +47,8 @@ export interface Study extends Calendar, CourseWork {
   readonly whole: WholeCourse
   /** The list has all workspaces of the testbed, and begins with the workspace of the course. */
   readonly workspaces: readonly Workspace[]
+  /** A command has left the learner's workspace, and builds or visits this workspace. */
+  readonly switchingTo?: Workspace | undefined
   readonly exam: Exam | undefined
   readonly challenge?: ChallengeRun | undefined
   readonly values: Values
@@ -173,5 +175,8 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
     release: manifest?.release,
     attempts: findAttempts(lines)
   }
-  return { ...own, ...learner, whole, workspace, workspaces, exam, challenge, timeline, current }
+  const switchingTo = workspaces.find(
+    (other) => manifest?.returnTo && other !== workspace && other.id === manifest.workspace
+  )
+  return { ...own, ...learner, whole, workspace, workspaces, switchingTo, exam, challenge, timeline, current }
 }

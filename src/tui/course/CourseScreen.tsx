@@ -104,7 +104,12 @@ export const CourseScreen = ({
   )
   const rows = size.rows - 3 - said.length
   const [open, ...others] = summarizeWorkspaces(study)
-  const place = open && others.length > 0 ? messages.workspace.inUi({ open, others }) : ''
+  const describePlace = (): string => {
+    const { workspace: from, switchingTo: to } = study
+    if (to !== undefined) return messages.workspace.switchingInUi({ from, to })
+    return open && others.length > 0 ? messages.workspace.inUi({ open, others }) : ''
+  }
+  const place = describePlace()
   const aboutWorkspaces = wrapText(place, columns - 3).map((row) => row && paint('quiet', `   ${row}`))
   const head =
     lab === undefined

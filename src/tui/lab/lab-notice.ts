@@ -76,7 +76,8 @@ const questionsNotice = ({ lab }: LabData, { language, study }: Texts): Notice =
 const passedNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   const progress = study.progress.get(lab.id)
   const owed = listOwedExperiments(lab, progress).length
-  if (owed > 0) return { text: language.messages.tui.lab.owesExperiments(owed), tone: 'quiet' }
+  if (owed > 0 && !study.challenge?.passedAt)
+    return { text: language.messages.tui.lab.owesExperiments(owed), tone: 'quiet' }
   if (study.challenge) {
     const { challenge: words, cli } = language.messages
     const state = words.state({ ...study.challenge, result: describeResult(study.challenge, language) })
