@@ -147,7 +147,8 @@ describe("a learner's own fault", () => {
     const report = await json(['fault', 'cut-off', 'holder'])
     const steps = Array.from<{ picture: Picture; text: string }>(report['steps'] ?? [])
     const pictures = steps.map(({ picture }) => picture)
-    expect(pictures.some(({ sides }) => sides.length === 2)).toBe(true)
+    const votes = pictures.flatMap(({ nodes }) => nodes.map(({ vote }) => vote))
+    expect(votes).toContainEqual({ votes: 2, expected: 3, verdict: 'quorum' })
     expect(pictures.filter((picture) => countHolders(picture) > 1)).toEqual([])
     const truth = { votes: { needed: 2, expected: 3 }, mayBeCut: true }
     expect(steps.flatMap(({ picture, text }) => listViolations(picture, text, truth))).toEqual([])

@@ -68,10 +68,12 @@ export const startUsers = async (
     stopping.abort()
     await running
     const hasRows = settings !== undefined && operations.has('row')
-    const stored = hasRows ? await readStoredRows(settings.database, topology.vip) : undefined
-    if (hasRows) await dropRows(settings.database, topology.vip)
+    const stored = hasRows && !signal.aborted ? await readStoredRows(settings.database, topology.vip) : undefined
     const brokers = nodeNames.map((node) => topology.nodes[node].management)
-    if (settings && operations.has('message')) await dropQueue(settings.broker, brokers)
+    await Promise.all([
+      hasRows && dropRows(settings.database, topology.vip),
+      settings && operations.has('message') && dropQueue(settings.broker, brokers)
+    ])
     return {
       rows: countLost([...started.acknowledged.row], stored),
       messages: countLost(messages, isQueueBack ? started.received : undefined)

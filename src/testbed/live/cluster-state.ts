@@ -4,7 +4,7 @@
 import { type NodeName, nodeNames } from '../../base/topology.ts'
 import type { ServiceState } from '../../i18n/subjects/picture.ts'
 import type { PictureFacts } from '../../probes/live/live-system.ts'
-import { getLiveSystem, type SystemId, systemIds } from '../../probes/live/systems.ts'
+import { getLiveSystem, queries, type SystemId, systemIds } from '../../probes/live/systems.ts'
 import { type Picture, type PictureNode, type PictureService, pictureServices } from '../../render/picture/state.ts'
 import { type Controller, isSetUp, listControllers, readMachineState, readServiceState } from './controller-state.ts'
 import { type FencingState, readFencing } from './fencing-state.ts'
@@ -96,8 +96,12 @@ export const readClusterState = (liveState: LiveState, known: KnownState = {}): 
   const { events, at: now } = liveState
   const controllers = listControllers(liveState, known.frozen)
   const system = known.votingSystem ?? votingSystems.find((id) => controllers.some((one) => isSetUp(id, one)))
-  const isUnasked = ({ node }: Controller): boolean =>
-    node.kind === 'unseen' || (node.kind === 'answering' && node.askedAt.size === 0 && events.length === 0)
+  // A witness may run no daemon that could be asked.
+  const hasDaemon = ({ sample }: Controller): boolean =>
+    queries.some((query) => sample?.machine.services[query.system].kind === 'running')
+  const isUnasked = (one: Controller): boolean =>
+    one.node.kind === 'unseen' ||
+    (one.node.kind === 'answering' && one.node.askedAt.size === 0 && events.length === 0 && hasDaemon(one))
   if (system === undefined || controllers.some(isUnasked)) return undefined
   const ofPacemaker = controllers.map(({ name, sample }) => readFacts('pacemaker', name, sample))
   const { awaited, ...fencing } = readFencing(liveState, ofPacemaker)
@@ -147,8 +151,7 @@ export const readClusterState = (liveState: LiveState, known: KnownState = {}): 
     controllers.some(({ lastSample }, index) => nodes[index]?.state === 'silent' && lastSample?.machine.holdsVip)
   const withoutHolder = mayHaveHolder ? 'unknown' : 'free'
   const vip = nodes.some(({ holdsVip }) => holdsVip) ? 'held' : hasVip ? withoutHolder : undefined
-  // Without a VIP, the users ask the brokers, so their answers need no holder.
-  const users = readUsers(known.areUsersServed, vip ? servers.length : 1)
+  const users = readUsers(known.areUsersServed, servers.length)
   const troubles = listTroubles(controllers)
   return { picture: { nodes, sides, vip, users }, votingSystem: system, writers, troubles, answers, ...fencing }
 }

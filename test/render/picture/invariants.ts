@@ -16,9 +16,8 @@ const pictureRules: Record<string, (picture: Picture, truth: Truth) => boolean> 
     nodes.every(({ vote }) => vote === undefined || vote.expected === votes?.expected),
   'a minority has no quorum unless it is configured so': ({ nodes }, { votes }) =>
     nodes.every(({ vote }) => vote?.verdict !== 'quorum' || vote.votes >= (votes?.needed ?? 1)),
-  'nobody answers at a VIP that nobody holds': ({ nodes, users, vip }) =>
+  'nobody answers at a VIP that nobody holds': ({ nodes, users }) =>
     (users !== 'served' && users !== 'split') ||
-    vip === undefined ||
     nodes.some(({ holdsVip, state }) => holdsVip && state !== 'hung' && state !== 'off'),
   'the VIP is held exactly if a box holds it': (picture) => (picture.vip === 'held') === countHolders(picture) > 0,
   'a machine that is off holds and runs nothing': ({ nodes }) =>

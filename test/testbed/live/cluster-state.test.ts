@@ -81,6 +81,12 @@ describe('the picture of a real cluster', () => {
     expect(votesOf(liveState)).toEqual([undefined, '2/2 quorum', '2/2 quorum'])
   })
 
+  it('exists although one controller runs no daemon that could be asked', () => {
+    const without = ['chronyd', 'mariadbd', 'beam.smp', 'corosync', 'pacemakerd', 'pacemaker-based', 'haproxy'] as const
+    const controller1 = { ...answering('controller1', {}, { without }), askedAt: new Map() }
+    expect(stateOf(liveStateOf({ controller1, ...majority() })).picture.sides).toEqual([[2, 3]])
+  })
+
   it('shows members that still count a lost controller as unaware', () =>
     expect(votesOf(liveStateOf({ controller1: silent('controller1', 'stopped') }))).toEqual([
       undefined,

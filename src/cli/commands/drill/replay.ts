@@ -18,6 +18,9 @@ import { listFaults } from '../../../testbed/faults/menu.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
 
+/** This many rows of the users' report stay in sight above the picture. */
+const symptomRows = 4
+
 /** Draws the failure second by second, in one place. */
 const play = async (
   context: CliContext,
@@ -34,7 +37,7 @@ const play = async (
     const step = replaySteps.findLast((one) => one.at <= at)
     // A recording without pictures has the lanes of all operations in their place.
     const lanes = steps.length > 0 ? [] : layOutLatest(timeline, Math.min(at, findLastEnd(timeline)), context)
-    const room = { columns, rows: most - lanes.length }
+    const room = { columns, rows: most - Math.max(lanes.length, symptomRows) }
     const rows = [...lanes, ...drawFailure(viewReplay(timeline, step, at, context), room, messages, paint)].slice(
       0,
       most
