@@ -80,6 +80,10 @@ export const beginFaultRun = async (
   }
 }
 
+/** An outage is comparable only with an outage of the same kinds of requests. */
+const listOperations = ({ timeline }: Pick<Measurement, 'timeline'>): string =>
+  timeline.tracks.map(({ name }) => name).join()
+
 /** A fault run lasts from a learner's first fault to the recovery of the cluster. */
 export class FaultRun {
   readonly #parts: RunParts
@@ -115,7 +119,8 @@ export class FaultRun {
     if (cause === 'break-bmc') observer.deadBmcs = [...observer.deadBmcs, ...victims]
     const name = nameMeasurement(id, victim, observer.readState())
     const before = (await readRecordings(testbed.home)).findLast(
-      (one): one is Measurement => !isOfDrill(one) && one.fault === name
+      (one): one is Measurement =>
+        !isOfDrill(one) && one.fault === name && listOperations(one) === listOperations(users.tally)
     )
     this.#caused.push(name)
     observer.noteFault({ title, victim }, users, before)

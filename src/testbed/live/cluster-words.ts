@@ -76,16 +76,18 @@ const describeVotes: Describe = (state, language) => {
       const facts = { ...vote, system, side: pictureWords.joinNames(names), isOne: names.length === 1 }
       const evidence = quoteVote(state, number, vote)
       const [lost] = awaited.filter((name) => !names.includes(name))
+      // The members of a side notice a change one after another, and only the first of them is news.
+      const keys = [`${vote.votes} ${vote.verdict}`]
       if (vote.verdict === 'behind') return { text: words.unnoticed(facts), evidence, keys: ['behind'] }
-      if (isWhole(state) && names.length === nodes.length) return { text: words.whole(system), evidence }
+      if (isWhole(state) && names.length === nodes.length)
+        return { text: words.whole(system), evidence, keys: [...keys, 'whole'] }
       if (vote.verdict === 'quorum' && lost !== undefined)
         return {
           text: words.waits({ ...facts, node: lost }),
           evidence: findUncleanLine(state, lost),
           keys: [`waits for ${lost}`]
         }
-      // The members of a side notice a change one after another, and only the first of them is news.
-      return { text: words.votes(facts), evidence, keys: [`${vote.votes} ${vote.verdict}`] }
+      return { text: words.votes(facts), evidence, keys }
     })
 }
 
