@@ -16,10 +16,11 @@ const sources = [
 const known = lettersOf(globSync(sources).map(read).join())
 
 /** Commands and their output, the signs of the timeline, and the name of a key. */
-const notWords = /LISTEN|rabbitmq-diagnostics .*|Free disk space alarm .*|npm start .*|x{2,}|Shift-PgUp/
+const notWords =
+  /^reach .*|controller\d# .*|^ *(?:\* |inet |resource |Total |Quorate:|wsrep_|galera,).*|LISTEN|rabbitmq-diagnostics .*|Free disk space alarm .*|npm start .*|x{2,}|Shift-PgUp/
 
 /** The values that are filled into texts. */
-const values = /controller\d|Galera|Corosync|Pacemaker|HAProxy|RabbitMQ|Memcached|rows|记录/
+const values = /controller\d|Galera|Corosync|Pacemaker|HAProxy|RabbitMQ|Memcached|rows|记录|用户的请求/
 
 const betweenPhrases = new RegExp(String.raw`${notWords.source}|${values.source}|&\w+;|[^\p{L} '-]`, 'u')
 

@@ -127,7 +127,8 @@ export const readClusterState = (liveState: LiveState, known: KnownState = {}): 
       return service === 'galera' && own === 'runs' && writers.includes(name) ? 'writes' : own
     }
     // A hung machine keeps its address and its processes.
-    const side = sides.find((numbers) => numbers.includes(number)) ?? (state === 'hung' ? [number] : [])
+    const side =
+      sides.find((numbers) => numbers.includes(number)) ?? (state === 'hung' || votes.has(number) ? [number] : [])
     return {
       number,
       state,

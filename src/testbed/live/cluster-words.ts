@@ -10,7 +10,7 @@ import {
   quoteTotalVotes,
   quoteUnclean
 } from '../../render/picture/evidence.ts'
-import type { Evidence, PictureNode, Vote } from '../../render/picture/state.ts'
+import { type Evidence, findSide, type PictureNode, type Vote } from '../../render/picture/state.ts'
 import { type ClusterState, getNodeName } from './cluster-state.ts'
 import { nameSystem } from './event-words.ts'
 
@@ -58,12 +58,9 @@ const findOfflineLine = ({ answers }: ClusterState, name: NodeName): Evidence | 
 const describeVotes: Describe = (state, language) => {
   const { faults, picture: pictureWords } = language.messages
   const words = faults.states
-  const { nodes, sides } = state.picture
+  const { nodes } = state.picture
   const awaited = nodes.filter(({ isBeingFenced }) => isBeingFenced).map(getNodeName)
-  const groups = sides.flatMap((side) => {
-    const members = nodes.filter(({ number }) => side.includes(number))
-    return [...Map.groupBy(members, ({ vote }) => JSON.stringify(vote)).values()]
-  })
+  const groups = [...Map.groupBy(nodes, (node) => JSON.stringify([findSide(state.picture, node), node.vote])).values()]
   if (nodes.every(({ state: machine }) => machine !== 'running' && machine !== 'silent'))
     return [{ text: words.noMembers }]
   return groups

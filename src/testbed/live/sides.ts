@@ -37,7 +37,11 @@ const findPartners = ({ count }: Voter, others: readonly Voter[], mayHaveUnseenM
 }
 
 export const findMembership = (machines: readonly Witnessed[]): Membership => {
-  const unseenCount = machines.filter((machine) => machine.count === undefined && !isLost(machine)).length
+  // Galera's arbitrator is a member, but Corosync's quorum device only gives a vote.
+  const isWitnessMember = machines.every(({ count }) => count?.ring === undefined)
+  const unseenCount = machines.filter(
+    (machine) => machine.count === undefined && !isLost(machine) && (isWitnessMember || machine.state !== 'witness')
+  ).length
   const sides: number[][] = []
   const votes = new Map<number, Vote>()
   const returned: number[] = []
@@ -57,7 +61,8 @@ export const findMembership = (machines: readonly Witnessed[]): Membership => {
       const verdict = isBehind ? 'behind' : count.hasQuorum ? 'quorum' : 'no-quorum'
       votes.set(number, { votes: count.votes, expected: count.expected, verdict })
     }
-    sides.push(side.map(({ number }) => number).toSorted())
+    // A member that the others have lost, and that has not noticed it, may be shutting down as well as be cut off.
+    if (sides.length === 0 || surplus <= 0) sides.push(side.map(({ number }) => number).toSorted())
     open = others.filter((other) => !side.includes(other))
   }
   return { sides: sides.toSorted(), votes, returned }

@@ -11,9 +11,13 @@ const readVotes = (section: SectionOutput) => {
   if (found === undefined) return undefined
   const { quorate, votes, expectedVotes: expected, quorum: needed } = found
   const [, ring = '0'] = /^Ring ID: +\w{1,10}[./]([\da-f]{1,12})$/m.exec(section.output) ?? []
+  const rows = [...section.output.matchAll(/^ +(\d+) +(\d+) /gm)]
   // A quorum device has the id 0.
-  const members = section.output.match(/^ +[1-9]\d* +\d+ /gm)?.length ?? 1
-  return { quorate, votes, expected, needed, members, ring: Number.parseInt(ring, 16) }
+  const members = rows.filter(([, id]) => id !== '0').length
+  const listedVotes = rows.reduce((sum, [, , ofRow]) => sum + Number(ofRow), 0)
+  // During a change, the tool mixes old and new values. With `auto_tie_breaker`, half of the votes can be quorum.
+  const isChanging = votes !== listedVotes || (quorate && votes < needed && 2 * votes < expected)
+  return { quorate, votes, expected, members, isChanging, ring: Number.parseInt(ring, 16) }
 }
 
 /** Counts the connected nodes of each link. */
@@ -48,10 +52,8 @@ export const corosyncLive = defineLive({
   },
   picture: ({ quorum }) => {
     if (quorum === undefined) return undefined
-    const { quorate, needed, ...count } = quorum
-    // With `auto_tie_breaker`, exactly half of the votes can be quorum.
-    const isContradictory = quorate && count.votes < needed && 2 * count.votes < count.expected
-    return { count: { ...count, hasQuorum: isContradictory ? undefined : quorate }, isSetUp: count.expected > 1 }
+    const { quorate, isChanging, ...count } = quorum
+    return { count: { ...count, hasQuorum: isChanging ? undefined : quorate }, isSetUp: count.expected > 1 }
   },
   changes: (before, after) => {
     const changes: PhraseOf<typeof en>[] = []
